@@ -15,6 +15,8 @@ type Stock struct {
 	Gauges Gauges
 	Paused bool // without an end
 
+	PausedNames []string
+
 	WithSteps uint64 // unfinished jobs that have kept a step, a sleep or a signal
 	Awaiting  uint64 // those of them that wait for a signal
 	TimedOut  uint64 // those of these whose wait has passed by now
@@ -30,7 +32,7 @@ func TakeStock(s *State, tx *storage.Tx, now int64, mostListed int) (all []Stock
 			continue
 		}
 
-		stock := Stock{Name: q.name, Gauges: q.gauges, Paused: q.limiter.isPausedForGood()}
+		stock := Stock{Name: q.name, Gauges: q.gauges, Paused: q.limiter.isPausedForGood(), PausedNames: q.pauses.Names()}
 		err := eachWithSteps(s, tx, q, func(j *Job) {
 			stock.WithSteps++
 			if j.Awaits.Kind == SignalStep {

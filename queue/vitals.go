@@ -8,6 +8,7 @@ import (
 type Vitals struct {
 	Name        string
 	Paused      bool
+	PausedNames []string // nobody may change the list
 	Ready       uint64
 	FailedTotal uint64
 	WaitsFor    Wait
@@ -17,12 +18,13 @@ type Vitals struct {
 // Head is a ready job at the front of a priority, among those with a group or those without. Below the rule
 // DelayEndsKept a job does not store when its delay ended, but its place tells the order.
 type Head struct {
+	Name      string
 	NotBefore int64  // as Job.ReadySince returns it
 	Place     uint64 // the state's counter when it became ready after a delay or a release; 0: it had neither
 }
 
-// AppendVitals appends those of these queues that are paused, have ready jobs, or ever had a failure. It leaves out the
-// queues of runs.
+// AppendVitals appends those of these queues that have a pause, have ready jobs, or ever had a failure. It leaves out
+// the queues of runs.
 func (rd *Reader) AppendVitals(all []Vitals, tx *storage.Tx, names []string, now int64) ([]Vitals, error) {
 	for _, name := range names {
 		q := rd.queues.byName[name]
@@ -30,8 +32,8 @@ func (rd *Reader) AppendVitals(all []Vitals, tx *storage.Tx, names []string, now
 			continue
 		}
 		v := Vitals{Name: name, Ready: q.gauges.Ready, FailedTotal: q.counters.FailedTotal}
-		v.Paused = q.limiter.isPaused()
-		if !v.Paused && v.Ready == 0 && v.FailedTotal == 0 {
+		v.Paused, v.PausedNames = q.limiter.isPaused(), q.pauses.Names()
+		if !v.Paused && len(v.PausedNames) == 0 && v.Ready == 0 && v.FailedTotal == 0 {
 			continue
 		}
 
@@ -50,7 +52,7 @@ func (q *queueState) firstOfEachPriority(tx *storage.Tx) (heads []Head, err erro
 		return nil, nil
 	}
 	err = q.records.frontOfEachLane(tx, q.groups.Ready() > 0, func(r Record, _ int) {
-		head := Head{NotBefore: r.ReadySince()}
+		head := Head{Name: r.Name(), NotBefore: r.ReadySince()}
 		if r.placeKept() {
 			head.Place = r.Place()
 		}

@@ -59,6 +59,25 @@ func TestBrowserHoldsAndOverrides(t *testing.T) {
 	inBrowser(t, "limits", s.dashboardURL(), "--queue", queue, "--group", group)
 }
 
+// A class is paused and resumed. Its jobs and a successor say what they wait for.
+func TestBrowserPausesAClass(t *testing.T) {
+	queue, name := markup("queue"), `App\Jobs\`+markup("name")
+	s := newDashboardSite(t, fmt.Sprintf("[queue.%q]\nconcurrency = 1\n", queue)+dashboardWorker(t, "jobs", queue),
+		developmentMode)
+	s.serve(t)
+
+	replacing := plan{"name": "Successor", "unique_key": "key", "on_duplicate": "replace"}
+	running := s.pushPlan(t, queue, replacing, plan{"run_on": true})
+	s.awaitJobs(t, queue, "reserved", 1)
+	for range 2 {
+		s.pushPlan(t, queue, replacing, plan{})
+		s.pushPlan(t, queue, plan{"name": name}, plan{})
+	}
+
+	inBrowser(t, "name-pause", s.dashboardURL(), "--queue", queue, "--name", name, "--job", running,
+		"--screenshots", *screenshots)
+}
+
 // Every view fits every screen, can be read, and shows markup as text.
 func TestBrowserViews(t *testing.T) {
 	queue, schedule, worker, node := markup("queue"), markup("schedule"), markup("worker"), markup("node")

@@ -19,6 +19,8 @@ type Contents struct {
 	Queues   Shares
 
 	Sleeping, AwaitingSignal, AwaitingChildren uint64 // delayed jobs that are between their steps
+
+	SetAside uint64 // delayed jobs that wait for a paused name or a predecessor
 }
 
 // Share is how many jobs have a text.
@@ -63,6 +65,9 @@ func (s *Searcher) Contents(ctx context.Context, q Query, from *Cursor) (Content
 			c.Messages.Add(reason.Line(j.Reason), 1)
 		}
 
+		if j.State == queue.IsDelayed && j.WaitsFor != "" {
+			c.SetAside++
+		}
 		switch j.Awaits.Kind {
 		case queue.SleepStep:
 			c.Sleeping++

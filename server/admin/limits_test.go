@@ -69,6 +69,9 @@ func TestPausesAndLimits(t *testing.T) {
 		{"pause", `{"for":30,"group":"acme"}`, `true,"group":"acme","for":30}`, "hold acme of mail for 30s"},
 		{"resume", `{}`, `{"queue":"mail","paused":false}`, "resume mail"},
 		{"resume", `{"group":"acme"}`, `"paused":false,"group":"acme"}`, "resume acme of mail"},
+		{"pause", `{"name":"A\\B"}`, `"paused":true,"name":"A\\B"}`, `pause A\B of mail for 0s`},
+		{"pause", `{"name":"Send","for":30}`, `"name":"Send","for":30}`, "pause Send of mail for 30s"},
+		{"resume", `{"name":"Send"}`, `"paused":false,"name":"Send"}`, "resume the name Send of mail"},
 		{"limits", `{"for":60,"concurrency":5,"rate":null}`, `"limits":{`, "limit mail <5> - - - for 1m0s"},
 		{
 			"limits", `{"for":1,"rate":"10/s","group_concurrency":0,"group_rate":""}`, `"limits":{`,
@@ -99,6 +102,12 @@ func TestBadPausesAndLimitsChangeNothing(t *testing.T) {
 		{"resume", `{"group":null}`, "group must be"},
 		{"resume", `{"group":"` + strings.Repeat("x", 129) + `"}`, "group must be"},
 		{"resume", `{"for":30}`, "unknown member"},
+		{"pause", `{"name":""}`, "name must be a string of 1 to"},
+		{"pause", `{"name":"Send","group":"acme","for":1}`, "but not both"},
+		{"pause?name=Send", ``, "name belongs in the body"},
+		{"resume", `{"name":null}`, "name must be"},
+		{"resume", `{"name":"` + strings.Repeat("x", command.MaxName+1) + `"}`, "name must be"},
+		{"resume", `{"name":"Send","group":"acme"}`, "but not both"},
 		{"limits", ``, "the body must be a JSON object"},
 		{"limits", `{"concurrency":1}`, "for is required"},
 		{"limits", `{"for":0,"concurrency":1}`, "use DELETE"},
@@ -112,6 +121,15 @@ func TestBadPausesAndLimitsChangeNothing(t *testing.T) {
 		if r.StatusCode != 400 || !strings.Contains(body, c.want) || node.calls != nil {
 			t.Errorf("%s %s: %d %s, done: %q", c.below, c.body, r.StatusCode, body, node.calls)
 		}
+	}
+}
+
+func TestTooManyPausedNamesAreAConflict(t *testing.T) {
+	t.Parallel()
+	s := serve(t, &queued{fake: &fake{}, err: queue.ErrTooManyPauses})
+	if r, body := send(t, s, toMail("POST", "pause", `{"name":"Send"}`)); r.StatusCode != 409 ||
+		!strings.Contains(body, "resume one, or pause the queue") {
+		t.Errorf("%d %s", r.StatusCode, body)
 	}
 }
 

@@ -23,7 +23,7 @@ func WithOutput(err error) error {
 	return errors.New(strings.Replace(err.Error(), p.Error(), p.WithOutput(), 1))
 }
 
-// WithoutOutput copies a status without what PHP has printed.
+// WithoutOutput copies a status without what PHP has printed, and without the names of jobs.
 func WithoutOutput(st *Status) *Status {
 	hide := func(text *string) {
 		if *text != "" {
@@ -34,7 +34,7 @@ func WithoutOutput(st *Status) *Status {
 	shown := *st
 	shown.Workers, shown.Pools = slices.Clone(st.Workers), slices.Clone(st.Pools)
 	shown.PHP.Hosts = slices.Clone(st.PHP.Hosts)
-	shown.Daemons = slices.Clone(st.Daemons)
+	shown.Daemons, shown.Queues = slices.Clone(st.Daemons), slices.Clone(st.Queues)
 
 	for i := range shown.Workers {
 		hide(&shown.Workers[i].LastError)
@@ -47,6 +47,13 @@ func WithoutOutput(st *Status) *Status {
 	}
 	for i := range shown.Daemons {
 		hide(&shown.Daemons[i].LastOutput)
+	}
+	for i := range shown.Queues {
+		q := &shown.Queues[i]
+		q.PausedNames = slices.Clone(q.PausedNames)
+		for i := range q.PausedNames {
+			hide(&q.PausedNames[i].Name)
+		}
 	}
 	hide(&shown.PHP.ReloadError)
 	hide(&shown.Web.LastError)

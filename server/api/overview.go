@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"pogod/queue"
+	"pogod/queue/queuejson"
 	"pogod/server/web/traffic"
 )
 
@@ -92,6 +93,15 @@ type OverviewQueues struct {
 
 	Limited      []LimitedQueue `json:"limited"` // the first of those that are not paused, yet may start no ready job
 	LimitedTotal int            `json:"limited_total"`
+
+	PausedNames      []NamePause `json:"paused_names"` // the first of them, by queue
+	PausedNamesTotal int         `json:"paused_names_total"`
+}
+
+// NamePause is the pause of a name, with its queue.
+type NamePause struct {
+	Queue string `json:"queue"`
+	queuejson.PausedName
 }
 
 // LimitedQueue is a queue whose ready jobs wait for a limit or a hold.

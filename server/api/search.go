@@ -156,7 +156,9 @@ type FoundJob struct {
 	Stopping     bool       `json:"stopping"`
 	Worker       string     `json:"worker"`    // that runs it, as in a job
 	Group        string     `json:"group"`     // "": it has none
-	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
+	WaitsFor     queue.Wait `json:"waits_for"` // why a job that is due may not start
+
+	Predecessor string `json:"predecessor,omitempty"` // the job whose unique_key it has taken, and which runs first
 
 	Progress *queuejson.Progress `json:"progress,omitempty"` // the last that it has reported
 
@@ -222,6 +224,8 @@ type JobContents struct {
 	AwaitingSignal uint64 `json:"awaiting_signal"` // delayed jobs that wait for a signal
 
 	AwaitingChildren uint64 `json:"awaiting_children,omitempty"` // delayed jobs that wait for their children
+
+	SetAside uint64 `json:"set_aside,omitempty"` // delayed jobs that wait for a paused name or a predecessor
 }
 
 // JobShare is how many jobs have a text.
@@ -238,6 +242,7 @@ func ContentsOf(c *search.Contents, most int) *JobContents {
 	return &JobContents{
 		Reasons: largest(c.Reasons), Messages: largest(c.Messages), Names: largest(c.Names), Queues: largest(c.Queues),
 		Sleeping: c.Sleeping, AwaitingSignal: c.AwaitingSignal, AwaitingChildren: c.AwaitingChildren,
+		SetAside: c.SetAside,
 	}
 }
 

@@ -99,6 +99,19 @@ func TestWhatIsNoWait(t *testing.T) {
 	w.hears(10 * minute)
 }
 
+func TestThePauseOfANameIsNoWait(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	named := command.Options{Name: "Send"}
+	w.apply(command.Command{Op: command.Push, Queue: "mail", Payload: []byte("x"), Options: named.Encode()})
+	w.apply(command.Command{Op: command.Pause, Queue: "mail", Text: "Send"})
+	w.hears(15 * minute)
+
+	w.apply(command.Command{Op: command.Resume, Queue: "mail", Text: "Send"})
+	w.hears(4 * minute)
+	w.hears(2*minute, "open wait mail")
+}
+
 func TestARunOfFailures(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

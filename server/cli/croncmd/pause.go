@@ -40,11 +40,11 @@ func resumeCommand(con *console.Console) *cobra.Command {
 	var all bool
 	ask.Command(con, cmd, takesSchedule, func(ctx context.Context, q *ask.Question, args []string) error {
 		if all {
-			return ask.ResumeAll(ctx, q, pausedSchedules, resumeOne)
+			return ask.ResumeAll(ctx, q, "schedule", pausedSchedules, resumeOne)
 		}
 		return ask.Change(ctx, q, resumeOne(args[0]), terminal.Line(args[0])+" is resumed")
 	})
-	ask.AllowAll(cmd, &all, "resume all paused schedules")
+	ask.AllowAll(cmd, &all, takesSchedule[0], "resume all paused schedules")
 	return cmd
 }
 

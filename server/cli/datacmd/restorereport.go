@@ -42,8 +42,15 @@ type contents struct {
 	CatchingUp []string `json:"catching_up_schedules"` // they have been due since, and make up for late slots
 
 	Outboxes        []string `json:"outboxes"`
-	PausedQueues    []string `json:"paused_queues"` // in the backup, like the next
+	PausedQueues    []string `json:"paused_queues"` // in the backup, like the next two
 	PausedSchedules []string `json:"paused_schedules"`
+
+	PausedNames []pausedName `json:"paused_names,omitempty"`
+}
+
+type pausedName struct {
+	Queue string `json:"queue"`
+	Name  string `json:"name"`
 }
 
 type jobWithSteps struct {
@@ -100,6 +107,9 @@ func (c *contents) add(q *queue.Stock) {
 	if q.Paused {
 		c.PausedQueues = append(c.PausedQueues, q.Name)
 	}
+	for _, name := range q.PausedNames {
+		c.PausedNames = append(c.PausedNames, pausedName{q.Name, name})
+	}
 
 	for _, j := range q.First[:min(len(q.First), mostListed-len(c.Jobs))] {
 		listed := jobWithSteps{
@@ -151,6 +161,10 @@ func printEffects(w io.Writer, doc *restored, now time.Time, p view.Paint) {
 	}
 	if len(c.PausedSchedules) > 0 {
 		label("paused", "already in the backup, schedules: "+named(c.PausedSchedules))
+	}
+	if len(c.PausedNames) > 0 {
+		inQueue := func(n pausedName) string { return n.Name + " in " + n.Queue }
+		label("paused", "already in the backup, names: "+named(lists.Map(c.PausedNames, inQueue)))
 	}
 	printJobsWithSteps(w, c, p)
 	fmt.Fprintln(w)

@@ -19,3 +19,13 @@ func TestOnlyAnUnpausedRestoreLosesTheChildrenOfOverdueParents(t *testing.T) {
 		}
 	}
 }
+
+func TestARestoreNamesThePausesOfNames(t *testing.T) {
+	t.Parallel()
+	in := raftfsm.Contents{Queues: []queue.Stock{{Name: "mail", PausedNames: []string{"Send", "Sync"}}}}
+	var text strings.Builder
+	printEffects(&text, &restored{Contents: contentsOf(&in, time.Time{})}, time.Time{}, false)
+	if !strings.Contains(text.String(), "already in the backup, names: Send in mail, Sync in mail\n") {
+		t.Error(text.String())
+	}
+}

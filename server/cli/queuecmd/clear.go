@@ -25,7 +25,7 @@ give --yes.
 
 Jobs that sleep or wait for a signal are delayed, so clear deletes them too, and their
 remaining steps never run. So it is with jobs that wait for children, which are cancelled.
---state ready keeps them all.
+--state ready keeps them all. It also keeps the jobs of a paused name, which are delayed.
 
 The flags filter the jobs. --state selects the jobs of one state instead. Reserved jobs
 are asked to stop, as with delete.`,

@@ -14,6 +14,7 @@ import (
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
 	"pogod/server/cli/remote"
+	"pogod/server/cli/view"
 )
 
 func drainCommand(con *console.Console) *cobra.Command {
@@ -24,7 +25,8 @@ func drainCommand(con *console.Console) *cobra.Command {
 		Long: `drain waits until a queue has no ready, delayed or reserved job in the whole cluster.
 Failed jobs do not count. It changes nothing, so first stop whatever pushes to the
 queue. With --timeout it fails if the queue is not empty in time. It also fails for a
-queue that has jobs and is paused without an end, which would never become empty.
+queue that has jobs and is paused without an end, which would never become empty. So it
+does if jobs wait for such a pause of their name.
 
 Jobs that sleep or wait for a signal are delayed, so drain waits for them, perhaps for
 days. It says at first how many there are. A deployment need not wait for them.`,
@@ -65,11 +67,10 @@ func drain(ctx context.Context, q *ask.Question, name string, timeout time.Durat
 			line.End()
 			return q.Report(doc, "%s is empty: %d acked, %d failed so far\n",
 				terminal.Line(doc.Queue), doc.Acked, doc.FailedTotal)
-		case doc.Paused && doc.PausedUntil == nil:
-			return fmt.Errorf(`queue %s is paused and will not become empty: "pogod queue resume %[1]s" `+
-				`delivers its %d jobs, "pogod queue clear %[1]s" deletes those that wait`, terminal.Line(name),
-				left(doc))
 		default:
+			if err := endlessPause(doc); err != nil {
+				return err
+			}
 			if last == nil && doc.Delayed > 0 {
 				counting, cancel := context.WithTimeout(ctx, remote.ShortTimeout)
 				noteHalfDone(counting, q, name, jobFilter{})
@@ -90,6 +91,22 @@ func drain(ctx context.Context, q *ask.Question, name string, timeout time.Durat
 		}
 		wake.Wait(ctx, ticks) // the next round sees an interrupt
 	}
+}
+
+// endlessPause returns an error if a queue has jobs that wait for a pause without an end.
+func endlessPause(d *api.Queue) error {
+	if d.Paused && d.PausedUntil == nil {
+		return fmt.Errorf(`queue %s is paused and will not become empty: "pogod queue resume %[1]s" `+
+			`delivers its %d jobs, "pogod queue clear %[1]s" deletes those that wait`, terminal.Line(d.Queue), left(d))
+	}
+	for _, p := range d.PausedNames {
+		if p.Until == nil && p.Jobs > 0 {
+			return fmt.Errorf(`queue %s has %s with a paused name, and will not become empty: "%s" ends the pause, `+
+				`"pogod queue clear %s --name %s" deletes its jobs`, terminal.Line(d.Queue),
+				view.Counted(p.Jobs, "job"), resumeLine(d.Queue, p.Name), typedAs(d.Queue), typedAs(p.Name))
+		}
+	}
+	return nil
 }
 
 func left(d *api.Queue) uint64 { return d.Pending + d.Delayed + d.Reserved }

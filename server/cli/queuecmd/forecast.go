@@ -23,8 +23,8 @@ func forecastCommand(con *console.Console) *cobra.Command {
 		Short: "Say when each backlog will clear",
 		Long: `forecast says when each queue will have no ready job left, if their number goes on
 falling as in the last five minutes. It leaves out the rise with which a backlog began,
-and does not foresee delayed jobs. It needs about 20 seconds of history, which only the
-200 busiest queues have.`,
+and does not foresee delayed jobs, such as those of a paused name. It needs about 20 seconds
+of history, which only the 200 busiest queues have.`,
 		Example: `  pogod queue forecast
   pogod queue forecast --queue mail --json | jq '.forecasts[0].clears_in'`,
 	}

@@ -42,7 +42,7 @@ worker holds the job, or if the job has passed to another one meanwhile.`,
 			return console.Usage("--worker must not be empty")
 		}
 
-		worker := workerToFree(jobBeforeChange(ctx, q, name, id).Worker, *only)
+		worker := workerToFree(jobForMessage(ctx, q, name, id).Worker, *only)
 		question := fmt.Sprintf("free job %s? If %s still lives, the job may run twice.",
 			terminal.Line(id), terminal.Line(cmp.Or(worker, "its worker")))
 		if err := q.ConfirmUnless(ctx, *yes, question, "nothing was freed"); err != nil {

@@ -143,6 +143,21 @@ func waitOf(w queue.Wait) string {
 	return "the limit " + terminal.Line(string(w))
 }
 
+// jobWait says what a job waits for, to follow "waits". It returns "" if that is only its time or its turn.
+func jobWait(j *api.ListedJob) string {
+	switch {
+	case j.WaitsFor == queue.ForNamePause:
+		return fmt.Sprintf(`for the end of its name's pause: "%s" ends it`, resumeLine(j.Queue, j.Name))
+	case j.WaitsFor == queue.ForPredecessor:
+		return "for the end of job " + terminal.Line(j.Predecessor) + ", which had its unique key"
+	case j.WaitsFor != "":
+		return "for " + waitOf(j.WaitsFor)
+	case j.Predecessor != "":
+		return "for its delay, and does not start before job " + terminal.Line(j.Predecessor) + " has ended"
+	}
+	return ""
+}
+
 // whyHeldBack says in a few words why a queue delivers no job now. It returns "" if nothing holds it back.
 func whyHeldBack(q *api.Queue, now time.Time) string {
 	switch {

@@ -182,6 +182,7 @@ func (m *manyJobs) add(some *api.CountedJobs) {
 	m.found.Sleeping += some.Contents.Sleeping
 	m.found.AwaitingSignal += some.Contents.AwaitingSignal
 	m.found.AwaitingChildren += some.Contents.AwaitingChildren
+	m.found.SetAside += some.Contents.SetAside
 	add(m.found.Reasons, some.Contents.Reasons)
 	add(m.found.Messages, some.Contents.Messages)
 	add(m.found.Names, some.Contents.Names)

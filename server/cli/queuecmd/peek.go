@@ -28,7 +28,9 @@ line. Of Laravel's and Symfony's, it has the job's own data. --json shows them i
 
 --state lists other jobs: delayed (the next due first), reserved (the oldest first),
 failed or completed (the newest first). Among the delayed jobs are those that sleep or wait,
-with what they await. A job that has reported progress is listed with it.
+with what they await. Last come those that have no due time: they wait for their predecessor,
+which had their unique key, or for the end of their name's pause. A job that has reported
+progress is listed with it.
 
 Each page says how to get the next one. Pages are smaller when jobs are large.`,
 		Example: `  pogod queue peek mail

@@ -33,10 +33,15 @@ UTF-16 with such a mark is converted. Put -- before a payload that begins with a
 
 If the node answers 504, or does not answer, the job may have been accepted. Check the
 queue before you push it again, or use --idempotency-key. If another job has the key,
-nothing is pushed, and push prints the id of that job.`,
+nothing is pushed, and push prints the id of that job.
+
+With --on-duplicate, a push is not dropped for its --unique-key. If the job with that key has
+not begun, it gets the new payload, name and tags, and push prints its id. "debounce" also
+starts its delay again. If that job has begun, the new one waits for its end.`,
 		Example: `  pogod queue push mail '{"to":"ada@example.org"}'
   pogod queue push mail --delay 5m '{"to":"ada@example.org"}'
   pogod queue push reports --priority 9 --unique-key daily --tag shop:7 '{}'
+  pogod queue push search --unique-key shop:7 --on-duplicate debounce --delay 30s '{}'
   pogod queue push mail --group acme '{"to":"ada@example.org"}'
   printf %s "$payload" | pogod queue push mail -`,
 	}
@@ -72,7 +77,7 @@ type optionFlags struct {
 	delay, timeout, expires, uniqueFor time.Duration
 	priority, maxAttempts, maxCrashes  int
 	name, uniqueKey, idempotencyKey    string
-	group                              console.OnceFlag
+	group, onDuplicate                 console.OnceFlag
 	backoff                            []time.Duration
 	tags                               []string
 }
@@ -90,6 +95,8 @@ func (o *optionFlags) add(cmd *cobra.Command) {
 	f.DurationVar(&o.expires, "expires", 0, "the job fails if it still waits after this `time`")
 	f.StringVar(&o.uniqueKey, "unique-key", "", "push nothing while a job with this `key` waits or runs")
 	f.DurationVar(&o.uniqueFor, "unique-for", 0, "the longest `time` that the job holds its unique key")
+	f.Var(&o.onDuplicate, "on-duplicate", "`what` to do with a job that has the unique key: replace or debounce")
+	console.CompleteFlag(cmd, "on-duplicate", "replace", "debounce")
 	f.StringVar(&o.idempotencyKey, "idempotency-key", "", "push nothing if a push used this `key` in the last day")
 	f.StringArrayVar(&o.tags, "tag", nil, "a `tag` to find the job by; may be repeated")
 }
@@ -101,7 +108,7 @@ func (o *optionFlags) given(cmd *cobra.Command) map[string]any {
 		"delay": o.delay.Seconds(), "timeout": o.timeout.Seconds(), "expires": o.expires.Seconds(),
 		"priority": o.priority, "max_attempts": o.maxAttempts, "max_crashes": o.maxCrashes, "backoff": backoff,
 		"unique_key": o.uniqueKey, "unique_for": o.uniqueFor.Seconds(), "idempotency_key": o.idempotencyKey,
-		"name": o.name, "group": o.group,
+		"name": o.name, "group": o.group, "on_duplicate": o.onDuplicate,
 	})
 	if len(o.tags) > 0 {
 		all["tags"] = o.tags
@@ -122,6 +129,9 @@ func newJob[B any](ctx context.Context, q *ask.Question, c remote.Call[B, api.Pu
 	return ask.Show(ctx, q, c.Expecting("id"), func(job *api.Pushed) error {
 		if job.Duplicate {
 			fmt.Fprintln(q.Stderr, "nothing was pushed: this job has the key already")
+		}
+		if job.Replaced {
+			fmt.Fprintln(q.Stderr, "no job was added: this job has the key, and now has the new payload")
 		}
 		return q.Printf("%s\n", terminal.Line(job.ID))
 	})

@@ -50,6 +50,7 @@ func lsCommand(con *console.Console) *cobra.Command {
 		Long: `ls lists the queues that are declared or hold a job. It shows how many jobs are ready,
 delayed, reserved by a worker, failed and acked, and how long the oldest ready job has
 waited. A queue that delivers no job because of a pause, a hold or a limit says so.
+A second table lists the names that are paused. Their jobs count as delayed.
 "pogod queue forecast" says when the ready jobs will be gone.`,
 		Example: `  pogod queue ls
   pogod queue ls --json | jq -r '.queues[] | select(.failed > 0) | .queue'`,
@@ -92,7 +93,7 @@ children that have not ended, and theirs. Those of a failed parent go on without
 	}
 
 	return ask.Command(con, cmd, takesAnyJob, func(ctx context.Context, q *ask.Question, args []string) error {
-		before := jobBeforeChange(ctx, q, args[0], args[1])
+		before := jobForMessage(ctx, q, args[0], args[1])
 		return ask.Show(ctx, q, onQueue(api.DeleteJob, args[0], args[1]), func(r *api.Removed) error {
 			return q.Printf("%s\n", jobs(r.Count, "job", effectOfDelete(&before.ListedJob, r)+childrenOfDelete(&before)))
 		})
@@ -185,4 +186,5 @@ func PrintQueues(w io.Writer, list []api.Queue, now time.Time, p view.Paint) {
 		})
 	}
 	view.Table(w, p, []string{"QUEUE", ">READY", ">DELAYED", ">RESERVED", ">FAILED", ">ACKED", ">OLDEST"}, rows)
+	printNamePauses(w, list, now, p)
 }

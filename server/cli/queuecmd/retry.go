@@ -102,7 +102,7 @@ max_bytes. The payload of a schedule's own run cannot be corrected.`,
 
 // retryOne retries one job, and says what that does to its children.
 func retryOne(ctx context.Context, q *ask.Question, name, id string) error {
-	before := jobBeforeChange(ctx, q, name, id)
+	before := jobForMessage(ctx, q, name, id)
 	if err := newJob(ctx, q, onQueue(api.RetryFailed, name, id)); err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"pogod/internal/terminal"
+	"pogod/queue"
 	"pogod/server/api"
 	"pogod/server/cli/ask"
 	"pogod/server/cli/console"
@@ -32,7 +33,7 @@ A job that sleeps or waits for a signal is delayed too. run ends its sleep early
 times out if you give its ID, or --time-out-waits: the job goes on without the signal, and
 refuses it from then on. For such jobs run asks first on a terminal, unless you give --yes.
 To wake a job with its signal, use "pogod queue signal". A job that waits for its children
-goes on waiting.`,
+goes on waiting. So does one that waits for its predecessor, or whose name is paused.`,
 		Example: `  pogod queue run mail 1763849472123-57
   pogod queue run mail --all --error 'timed out'`,
 	}
@@ -71,7 +72,7 @@ goes on waiting.`,
 func runOne(ctx context.Context, q *ask.Question, name, id string, given consent) error {
 	var effect string
 	var how api.EarlyRun // a wait that begins after this look goes on
-	switch j := jobBeforeChange(ctx, q, name, id); {
+	switch j := jobForMessage(ctx, q, name, id); {
 	case awaitsChildren(j.Awaits): // the node refuses, and says why
 	case awaitsSignal(j.Awaits):
 		how.TimeOutWaits = true
@@ -83,7 +84,12 @@ func runOne(ctx context.Context, q *ask.Question, name, id string, given consent
 	if err := warnOfRun(ctx, q, effect, given); err != nil {
 		return err
 	}
-	return ask.Change(ctx, q, onQueue(api.RunJob, name, id).Sending(how), terminal.Line(id)+" is ready")
+	return ask.Show(ctx, q, onQueue(api.RunJob, name, id).Sending(how), func(*api.Pushed) error {
+		if j := jobForMessage(ctx, q, name, id); j.State == queue.IsDelayed.String() && j.WaitsFor != "" {
+			return q.Printf("%s is due, but waits %s\n", terminal.Line(id), jobWait(&j.ListedJob))
+		}
+		return q.Printf("%s is ready\n", terminal.Line(id))
+	})
 }
 
 // runAll makes the chosen jobs of a queue ready.
@@ -96,6 +102,10 @@ func runAll(ctx context.Context, q *ask.Question, name string, which jobFilter, 
 	left := m.found.AwaitingChildren
 	if left > 0 {
 		fmt.Fprintf(q.Stderr, "this leaves %s waiting for children\n", view.Counted(left, "job"))
+	}
+	if n := m.found.SetAside; n > 0 {
+		fmt.Fprintf(q.Stderr, "this leaves %s waiting for a paused name or a predecessor\n", view.Counted(n, "job"))
+		left += n
 	}
 	if n := m.found.AwaitingSignal; n > 0 && !how.TimeOutWaits {
 		fmt.Fprintf(q.Stderr, "this leaves %s waiting for a signal\n", view.Counted(n, "job"))

@@ -128,6 +128,7 @@ func foundJobs(w io.Writer, found *api.FoundJobs, now time.Time, p view.Paint) {
 		}
 		return view.Age(now, j.EndedAt) + " ago"
 	})
+	list.AddText("WAITS FOR", view.NameWidth, func(j *job) string { return string(j.WaitsFor) })
 	list.AddText("AWAITS", view.NameWidth, func(j *job) string { return awaited(j.Awaits) })
 	list.AddText("CHILDREN", 60, func(j *job) string { return tallyOf(j.Children) })
 	list.AddText("PARENT", 80, func(j *job) string { return parentOf(j.Parent) })

@@ -109,12 +109,16 @@ func printQueue(w io.Writer, q *api.Queue, now time.Time, p view.Paint) {
 		failed = p.In(view.Red, failed)
 	}
 	label("now", fmt.Sprintf("%s, %d delayed, %d reserved, %s", ready, q.Delayed, q.Reserved, failed))
+	namePauseLines(label, q, now, p)
 	limitLines(label, q, now)
 
 	label("so far", fmt.Sprintf("%d pushed, %d reserved, %d acked, %d released, %d failed",
 		q.Enqueued, q.ReservedTotal, q.Acked, q.Released, q.FailedTotal))
 	if q.Postponed > 0 {
 		label("", fmt.Sprintf("%d postponed", q.Postponed))
+	}
+	if q.Replaced > 0 {
+		label("", fmt.Sprintf("%d replaced by a later push", q.Replaced))
 	}
 	if q.Completed+q.IdempotencyKeys > 0 {
 		label("kept", fmt.Sprintf("%d completed, %d idempotency keys", q.Completed, q.IdempotencyKeys))
@@ -210,9 +214,7 @@ func printJob(w io.Writer, job *api.JobWithTrail, now time.Time, p view.Paint) {
 	}
 	label("state", stateOf(j, now))
 	label("progress", progressOf(j))
-	if j.WaitsFor != "" {
-		label("waits", "for "+waitOf(j.WaitsFor))
-	}
+	label("waits", jobWait(j))
 	label("waits", suspension(j, now))
 	familyLines(label, job)
 	label("a retry", whereRetryGoesOn(job))

@@ -97,9 +97,9 @@ func whereRetryGoesOn(j *api.JobWithTrail) string {
 	return ""
 }
 
-// jobBeforeChange returns a job that a command is about to change, for the command's messages. It is the zero job if it
-// cannot be read: the role may not allow that, and the change itself will say what else is wrong.
-func jobBeforeChange(ctx context.Context, q *ask.Question, name, id string) api.JobWithTrail {
+// jobForMessage returns a job that a command changes, for the command's messages. It is the zero job if it cannot be
+// read: the role may not allow that, and the change itself will say what else is wrong.
+func jobForMessage(ctx context.Context, q *ask.Question, name, id string) api.JobWithTrail {
 	j, err := remote.Fetch(ctx, q.Node, remote.To(api.GetJob, name, id))
 	if err != nil || j.ID != id {
 		return api.JobWithTrail{}

@@ -44,7 +44,7 @@ run twice.`,
 
 // replaceJob is newJob for a call that may replace a completed job. Such a job loses its steps, unlike a failed one.
 func replaceJob[B any](ctx context.Context, q *ask.Question, name, id string, c remote.Call[B, api.Pushed]) error {
-	old := jobBeforeChange(ctx, q, name, id)
+	old := jobForMessage(ctx, q, name, id)
 	if err := newJob(ctx, q, c); err != nil {
 		return err
 	}

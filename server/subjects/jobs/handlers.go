@@ -167,6 +167,12 @@ func (h *jobs) runJob(c *call.Call, asked api.EarlyRun) (api.Pushed, error) {
 	case j.Awaits.Kind == queue.SignalStep:
 		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
 			"%s: it waits for a signal: send that, or ask for %s", c.Subject, api.TimeOutWaits)
+	case j.State == queue.IsDelayed && j.WaitsFor == queue.ForNamePause:
+		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
+			"%s: its name is paused, and it cannot be run before that is resumed", c.Subject)
+	case j.State == queue.IsDelayed && j.WaitsFor == queue.ForPredecessor:
+		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
+			"%s: it cannot be run before job %s has ended, which had its unique key", c.Subject, j.Predecessor)
 	case j.State != queue.IsReady:
 		return api.Pushed{}, call.Fail(fasthttp.StatusConflict, "%s: it is %s, and only a delayed job can be run early",
 			c.Subject, j.State)

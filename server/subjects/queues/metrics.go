@@ -24,6 +24,10 @@ var (
 	queuePaused  = metrics.Gauge("cluster_queue_paused",
 		"1 while the queue is paused: it accepts jobs but delivers none.",
 		"queue")
+	queuePausedJobs = metrics.Gauge("cluster_queue_paused_jobs",
+		"Jobs that wait because their name is paused. They are among the delayed ones.", "queue")
+	queueReplaced = metrics.Counter("cluster_queue_replaced", "Pushes that gave their payload to a waiting job.",
+		"queue")
 	queueDeleted = metrics.Counter("cluster_queue_deleted", "Jobs deleted while they waited or ran.", "queue")
 	queuePurged  = metrics.Counter("cluster_queue_purged", "Failed jobs deleted.", "queue")
 	queueTrimmed = metrics.Counter("cluster_queue_trimmed", "Failed jobs deleted for max_failed or retain_failed.",
@@ -79,6 +83,8 @@ func putQueues(s metrics.Sink, all []api.Queue) {
 		s.Put(queueDropped, float64(q.DroppedShutdown), q.Queue, "shutdown")
 
 		s.Put(queuePaused, metrics.Flag(q.Paused), q.Queue)
+		s.Put(queuePausedJobs, float64(pausedJobs(&q)), q.Queue)
+		s.Put(queueReplaced, float64(q.Replaced), q.Queue)
 		s.Put(queueDeleted, float64(q.Deleted), q.Queue)
 		s.Put(queueExpired, float64(q.Expired), q.Queue)
 		s.Put(queueDuplicates, float64(q.Duplicates), q.Queue)
@@ -94,6 +100,13 @@ func putQueues(s metrics.Sink, all []api.Queue) {
 			s.Put(queueWaits, 1, q.Queue, string(q.WaitsFor))
 		}
 	}
+}
+
+func pausedJobs(q *api.Queue) (n uint64) {
+	for _, p := range q.PausedNames {
+		n += p.Jobs
+	}
+	return n
 }
 
 var (

@@ -14,7 +14,7 @@ import (
 const (
 	// countEvery is how often all queues are read while nobody asks for them.
 	countEvery = 5 * time.Second
-	// forgottenAfter is how long jobs may wait in a paused queue before that needs attention.
+	// forgottenAfter is how long jobs may wait for a pause before that needs attention.
 	forgottenAfter = 15 * time.Minute
 )
 
@@ -75,7 +75,7 @@ func (s *subject) judge(queues []api.Queue) {
 			all = append(all, ofPause(q))
 		}
 	}
-	s.ofCounts.Set(subjects.Abridge(all))
+	s.ofCounts.Set(subjects.Abridge(append(all, s.ofNamePauses(queues, time.Now())...)))
 }
 
 func retryAdvice(name string) string {

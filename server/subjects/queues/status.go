@@ -48,7 +48,9 @@ func (s *subject) overview(ctx context.Context, o *api.Overview) error {
 }
 
 func countQueues(o *api.Overview, all []*api.Queue) {
-	o.Queues = api.OverviewQueues{Total: len(all), Paused: []string{}, Limited: []api.LimitedQueue{}}
+	o.Queues = api.OverviewQueues{
+		Total: len(all), Paused: []string{}, Limited: []api.LimitedQueue{}, PausedNames: []api.NamePause{},
+	}
 	for _, q := range all {
 		o.Jobs.Ready += q.Pending
 		o.Jobs.Delayed += q.Delayed
@@ -64,6 +66,13 @@ func countQueues(o *api.Overview, all []*api.Queue) {
 			}
 		case since != nil && (o.Oldest == nil || since.Before(o.Oldest.Since)):
 			o.Oldest = &api.OldestWait{Queue: q.Queue, Since: *since, WaitsFor: q.WaitsFor}
+		}
+
+		for _, p := range q.PausedNames {
+			o.Queues.PausedNamesTotal++
+			if o.Queues.PausedNamesTotal <= api.MostNamed {
+				o.Queues.PausedNames = append(o.Queues.PausedNames, api.NamePause{Queue: q.Queue, PausedName: p})
+			}
 		}
 
 		if !q.Paused && q.WaitsFor != "" {

@@ -43,6 +43,7 @@ type subject struct {
 
 	ofCounts, ofHistory subjects.Last[[]subjects.Problem]
 	laggedAt            subjects.Last[time.Time] // of the last status that did
+	asideSince          subjects.Last[map[pausedName]time.Time]
 	memory              memory
 	expired             map[string]uint64 // how many jobs had expired, by queue; nil before the first count
 	counted             time.Time

@@ -84,7 +84,7 @@ func (m *memory) wait(v *queue.Vitals, q *queueMemory, r subjects.Round, isUnser
 			notBefore = r.Began
 		}
 
-		earliest := later(notBefore, q.pausedAt)
+		earliest := later(notBefore, later(q.pausedAt, q.namePausedAt[head.Name]))
 		latest := earliest
 		if head.Place != 0 {
 			at, known := m.reached(head.Place, r.Now)
@@ -168,6 +168,8 @@ type queueMemory struct {
 	pausedAt    time.Time // the last check at which it was paused
 	failedTotal uint64
 	failures    []sample // how many each check has found, the oldest first
+
+	namePausedAt map[string]time.Time // like pausedAt, by name; forgotten when no job is ready
 }
 
 func (q *queueMemory) note(v *queue.Vitals, now time.Time, within time.Duration) {
@@ -178,6 +180,13 @@ func (q *queueMemory) note(v *queue.Vitals, now time.Time, within time.Duration)
 		q.failures = append(q.failures, sample{now, v.FailedTotal - q.failedTotal})
 	}
 	q.seen, q.failedTotal = now, v.FailedTotal
+
+	if v.Ready == 0 || q.namePausedAt == nil {
+		q.namePausedAt = map[string]time.Time{}
+	}
+	for _, name := range v.PausedNames {
+		q.namePausedAt[name] = now
+	}
 
 	for len(q.failures) > 0 && now.Sub(q.failures[0].at) >= within {
 		q.failures = q.failures[1:]

@@ -11,6 +11,7 @@ import { free } from "./free.js";
 import { limits } from "./limits.js";
 import { lists } from "./lists.js";
 import { locks } from "./locks.js";
+import { namePause } from "./namepause.js";
 import { pictures } from "./pictures.js";
 import { progress } from "./progress.js";
 import { questions } from "./questions.js";
@@ -40,6 +41,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   fleet       VIEW... --worker NAME
   locks       --lock NAME
   limits      --queue NAME --group NAME
+  name-pause  --queue NAME --name NAME --job ID [--screenshots DIRECTORY]
   scheduled   --task NAME --reason TEXT
   questions   VIEW --queue NAME [--screenshots DIRECTORY]
   lists       VIEW [--screenshots DIRECTORY]
@@ -67,6 +69,7 @@ const checks = {
 	fleet,
 	locks,
 	limits,
+	"name-pause": namePause,
 	scheduled,
 	questions,
 	lists,
@@ -96,6 +99,7 @@ function readArguments() {
 			worker: one,
 			queue: one,
 			group: one,
+			name: one,
 			view: many,
 			shows: many,
 			all: { type: "boolean" },
@@ -159,7 +163,7 @@ const options = readArguments();
 if (
 	!options.check ||
 	!options.url ||
-	(![retry, trail, locks, limits, scheduled, foreign, demo, pictures].includes(options.check) &&
+	(![retry, trail, locks, limits, namePause, scheduled, foreign, demo, pictures].includes(options.check) &&
 		options.views.length === 0)
 ) {
 	console.error(usage);

@@ -1,112 +1,112 @@
-var Ie,Tc,kh,so,sa,Pr,Oc,Or,Mc,la,ra,xh,zs=Symbol.for("pv"),Er={},Rr=[],Sh=/^m(i|n|o|s|text|space)$/,Cc=Array.isArray,aa=Rr.slice,To=Object.assign;function So(e){e&&e.parentNode&&e.remove()}function Pc(e,t,n){
-var o,s,r,a={},i=arguments.length;for(r in t)r=="key"?o=t[r]:r=="ref"&&typeof e!="function"?s=t[r]:a[r]=t[r];return i>2&&(a.children=i>3?aa.call(arguments,2):n),js(e,a,o,s,null)}function js(e,t,n,o,s){var r={type:e,props:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:zs,__v:s||++Tc,__i:-1,__u:0};return!s&&Ie.vnode&&Ie.vnode(r),r}function Nr(e){return e.children}function Mr(e,t){this.props=e,this.context=t,this.__g=0}function Oo(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)return n.__e;if(typeof e.type!=
-"function"||e.props.__P)return null}return e.__&&Oo(e.__,e.__i+1)}function xc(e){(8&e.__g||(e.__g|=8,so.push(e),Pr++))&&sa==Ie.debounceRendering||((sa=Ie.debounceRendering)||queueMicrotask)(Ec)}function Ec(){
-try{for(var e,t,n,o,s,r,a,i=1;so.length;)if(Ie.__k&&Ie.__k(),so.length>i&&so.sort(Oc),e=so.shift(),i=so.length,e&&8&e.__g&&(s=e.__P)&&(o=(t=e.__v).__e,r=[],a=[],(n=To({constructor:zs},t)).__v=t.__v+1,
-Ie.vnode&&Ie.vnode(n),ia(s,n,t,e.__n,s.namespaceURI,32&t.__u?[o]:null,r,o||Oo(t),32&t.__u,a),n.__v=t.__v,n.__.__k[n.__i]=n,Lc(r,n,a),t.__=t.__e=null,n.__e!=o))for(;(n=n.__)&&n.__c&&!n.props.__P;)n.__e=
-null,n.__k.some(function(c){return c&&(n.__e=c.__e)})}finally{(Pr=so.length)&&(sa||queueMicrotask)(Ec)}}function Rc(e,t,n,o,s,r,a,i,c,f,d){var m,$,h,_,x,v,O,k=o.__k||Rr;for(Cc(t)||(t=[t]),c=Th(n,t,k,c,
-v=t.length),m=0;m<v;m++)(h=n.__k[m])!=null&&($=~h.__i&&k[h.__i]||Er,h.__i=m,O=ia(e,h,$,s,r,a,i,c,f,d),_=h.__e,($.ref!=h.ref||8&$.__u)&&($.ref&&ca($.ref,null,h,$),h.ref&&d.push(h.ref,h.__c||_,h)),x=x||
-_,!(4&h.__u)||h.__v&&c&&c==$.__e&&typeof h.type=="function"?typeof h.type=="function"&&O!==void 0?c=O:_&&(c=_.nextSibling):c=Nc(h,c,e,!$.__v),$.__&&($.__=$.__e=null),h.__u&=-21);return n.__e=x,c}function Th(e,t,n,o,s){
-var r,a,i,c,f,d,m,$,h,_=n.length,x=_,v=0,O=0,k=e.__k=Array(s);for(r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a!="object"||a.constructor===String?a=k[r]=js(null,a):Cc(
-a)?a=k[r]=js(Nr,{children:a}):a.constructor===zs&&a.__b?a=k[r]=js(a.type,a.props,a.key,a.ref,a.__v):k[r]=a,c=r+v,a.__=e,a.__b=e.__b+1,i=null,~(f=a.__i=Oh(a,n,c,x))&&(x--,(i=n[f])&&(i.__u|=2)),i&&i.__v?
-(a.__u|=16,f==c-1?v--:f==c+1?v++:f!=c&&(f>c?v--:v++,O=1)):(~f||(s>_?v--:s<_&&v++),typeof a.type!="function"&&(a.__u|=4))):k[r]=null;if(O){for(d=[],m=[],r=0;r<s;r++)if((a=k[r])&&16&a.__u){for(v=0,$=d.length;v<
-$;)d[h=v+$>>1]<a.__i?v=h+1:$=h;d[v]=a.__i,m[r]=v+1}for(v=d.length;r--;)m[r]&&(m[r]==v?v--:k[r].__u|=4)}if(x)for(r=0;r<_;r++)!(i=n[r])||2&i.__u||(i.__e==o&&(o=Oo(i)),ua(i,i));return o}function Nc(e,t,n,o){
-var s,r,a,i,c;if(typeof e.type=="function"){if(e.props.__P)return t;if(s=e.__k)for(r=0;r<s.length;r++)(a=s[r])&&(a.__=e,t=Nc(a,t,n,!1));return t}for(t&&!t.parentNode&&(t=Oo(e))&&!t.parentNode&&(t=null),
+var Ie,Nc,N$,ro,aa,Nr,Ec,Mr,Ac,ca,ia,E$,Vs=Symbol.for("pv"),Er={},Ar=[],A$=/^m(i|n|o|s|text|space)$/,Rc=Array.isArray,ua=Ar.slice,To=Object.assign;function So(e){e&&e.parentNode&&e.remove()}function Lc(e,t,n){
+var o,s,r,a={},i=arguments.length;for(r in t)r=="key"?o=t[r]:r=="ref"&&typeof e!="function"?s=t[r]:a[r]=t[r];return i>2&&(a.children=i>3?ua.call(arguments,2):n),zs(e,a,o,s,null)}function zs(e,t,n,o,s){var r={type:e,props:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Vs,__v:s||++Nc,__i:-1,__u:0};return!s&&Ie.vnode&&Ie.vnode(r),r}function Rr(e){return e.children}function Pr(e,t){this.props=e,this.context=t,this.__g=0}function Oo(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&n.__e)return n.__e;if(typeof e.type!=
+"function"||e.props.__P)return null}return e.__&&Oo(e.__,e.__i+1)}function Pc(e){(8&e.__g||(e.__g|=8,ro.push(e),Nr++))&&aa==Ie.debounceRendering||((aa=Ie.debounceRendering)||queueMicrotask)(qc)}function qc(){
+try{for(var e,t,n,o,s,r,a,i=1;ro.length;)if(Ie.__k&&Ie.__k(),ro.length>i&&ro.sort(Ec),e=ro.shift(),i=ro.length,e&&8&e.__g&&(s=e.__P)&&(o=(t=e.__v).__e,r=[],a=[],(n=To({constructor:Vs},t)).__v=t.__v+1,
+Ie.vnode&&Ie.vnode(n),fa(s,n,t,e.__n,s.namespaceURI,32&t.__u?[o]:null,r,o||Oo(t),32&t.__u,a),n.__v=t.__v,n.__.__k[n.__i]=n,Wc(r,n,a),t.__=t.__e=null,n.__e!=o))for(;(n=n.__)&&n.__c&&!n.props.__P;)n.__e=
+null,n.__k.some(function(c){return c&&(n.__e=c.__e)})}finally{(Nr=ro.length)&&(aa||queueMicrotask)(qc)}}function Fc(e,t,n,o,s,r,a,i,c,f,d){var m,h,$,w,y,k,O,x=o.__k||Ar;for(Rc(t)||(t=[t]),c=R$(n,t,x,c,
+k=t.length),m=0;m<k;m++)($=n.__k[m])!=null&&(h=~$.__i&&x[$.__i]||Er,$.__i=m,O=fa(e,$,h,s,r,a,i,c,f,d),w=$.__e,(h.ref!=$.ref||8&h.__u)&&(h.ref&&da(h.ref,null,$,h),$.ref&&d.push($.ref,$.__c||w,$)),y=y||
+w,!(4&$.__u)||$.__v&&c&&c==h.__e&&typeof $.type=="function"?typeof $.type=="function"&&O!==void 0?c=O:w&&(c=w.nextSibling):c=Dc($,c,e,!h.__v),h.__&&(h.__=h.__e=null),$.__u&=-21);return n.__e=y,c}function R$(e,t,n,o,s){
+var r,a,i,c,f,d,m,h,$,w=n.length,y=w,k=0,O=0,x=e.__k=Array(s);for(r=0;r<s;r++)(a=t[r])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a!="object"||a.constructor===String?a=x[r]=zs(null,a):Rc(
+a)?a=x[r]=zs(Rr,{children:a}):a.constructor===Vs&&a.__b?a=x[r]=zs(a.type,a.props,a.key,a.ref,a.__v):x[r]=a,c=r+k,a.__=e,a.__b=e.__b+1,i=null,~(f=a.__i=L$(a,n,c,y))&&(y--,(i=n[f])&&(i.__u|=2)),i&&i.__v?
+(a.__u|=16,f==c-1?k--:f==c+1?k++:f!=c&&(f>c?k--:k++,O=1)):(~f||(s>w?k--:s<w&&k++),typeof a.type!="function"&&(a.__u|=4))):x[r]=null;if(O){for(d=[],m=[],r=0;r<s;r++)if((a=x[r])&&16&a.__u){for(k=0,h=d.length;k<
+h;)d[$=k+h>>1]<a.__i?k=$+1:h=$;d[k]=a.__i,m[r]=k+1}for(k=d.length;r--;)m[r]&&(m[r]==k?k--:x[r].__u|=4)}if(y)for(r=0;r<w;r++)!(i=n[r])||2&i.__u||(i.__e==o&&(o=Oo(i)),pa(i,i));return o}function Dc(e,t,n,o){
+var s,r,a,i,c;if(typeof e.type=="function"){if(e.props.__P)return t;if(s=e.__k)for(r=0;r<s.length;r++)(a=s[r])&&(a.__=e,t=Dc(a,t,n,!1));return t}for(t&&!t.parentNode&&(t=Oo(e))&&!t.parentNode&&(t=null),
 i=e.__e,c=t;c&&c.nodeType==8;)c=c.nextSibling;for(i!=c&&(!o&&n.moveBefore&&i.parentNode?n.moveBefore(i,t):n.insertBefore(i,t||null)),t=i;(t=t&&t.nextSibling)&&t.nodeType==8&&!t.data.startsWith("$s");)
-;return t}function Oh(e,t,n,o){var s,r=e.key,a=e.type,i=t[n],c=i&&!(2&i.__u);if(i===null&&r==null||c&&r==i.key&&a==i.type)return n;if(o>(c?1:0)){for(s=n-1;s>=0;s--)if((i=t[s])&&!(2&i.__u)&&r==i.key&&a==i.type)return s;
-for(s=n+1;s<t.length;s++)if((i=t[s])&&!(2&i.__u)&&r==i.key&&a==i.type)return s}return-1}function Sc(e,t,n){n==null&&(n=""),t[0]=="-"?e.setProperty(t,n):e[t]=n}function Tr(e,t,n,o,s){var r,a;if(t=="sty\
-le")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.cssText=o=""),o)for(t in o)n&&t in n||Sc(e.style,t);if(n)for(t in n)o&&n[t]===o[t]||Sc(e.style,t,n[t])}else if(t[0]=="o"&&
-t[1]=="n")typeof n!="function"&&(n=null),(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(a=ra[t]||(ra[t]=Mh(t)),(e.__a||(e.__a={}))[t]=la,r=t!=(t=t.replace(Mc,"$1")),(t=t.slice(2))[0]<"a"&&(t=t.toLowerCase()),
+;return t}function L$(e,t,n,o){var s,r=e.key,a=e.type,i=t[n],c=i&&!(2&i.__u);if(i===null&&r==null||c&&r==i.key&&a==i.type)return n;if(o>(c?1:0)){for(s=n-1;s>=0;s--)if((i=t[s])&&!(2&i.__u)&&r==i.key&&a==i.type)return s;
+for(s=n+1;s<t.length;s++)if((i=t[s])&&!(2&i.__u)&&r==i.key&&a==i.type)return s}return-1}function Cc(e,t,n){n==null&&(n=""),t[0]=="-"?e.setProperty(t,n):e[t]=n}function Or(e,t,n,o,s){var r,a;if(t=="sty\
+le")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.cssText=o=""),o)for(t in o)n&&t in n||Cc(e.style,t);if(n)for(t in n)o&&n[t]===o[t]||Cc(e.style,t,n[t])}else if(t[0]=="o"&&
+t[1]=="n")typeof n!="function"&&(n=null),(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(a=ia[t]||(ia[t]=q$(t)),(e.__a||(e.__a={}))[t]=ca,r=t!=(t=t.replace(Ac,"$1")),(t=t.slice(2))[0]<"a"&&(t=t.toLowerCase()),
 n?e.addEventListener(t,a,r):e.removeEventListener(t,a,r));else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!="width"&&t!="height"&&t!="href"&&t!="l\
 ist"&&t!="form"&&t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=n??"")}catch{}if(typeof n=="function")return;n==null||n===!1&&t[4]!="-"?
-e.removeAttribute(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function Mh(e){return function(t){var n=this.__e;if(n){if(n=n[e],t[Or]==null)t[Or]=la++;else if(t[Or]<this.__a[e])return;return n(Ie.event?
-Ie.event(t):t)}}}function ia(e,t,n,o,s,r,a,i,c,f){var d,m,$,h,_,x,v,O,k,P,S,V,F,le,Y,me,Z,N,X=t.type;if(t.constructor!==zs)return null;128&n.__u&&(c=32&n.__u,d=n.__c.__z)&&(t.__u|=c,m=r=[],d.nodeType==
-8?i=Cr(d,r):r.push(d),i=r[0]||i),(d=Ie.__b)&&d(t);e:if(typeof X=="function"){$=a.length;try{if(O=t.props,k=(d=X.prototype)&&d.render,P=(d=X.contextType)&&o[d.__c],S=d?P?P.props.value:d.__:o,(h=n.__c)?
-(t.__c=h,2&h.__g&&(h.__g|=1)):(k?t.__c=h=new X(O,S):(t.__c=h=new Mr(O,S),h.constructor=X,h.render=Ph),P&&P.sub(h),h.state||(h.state={}),h.__n=o,h.__g|=8,h.__h=[],h.__k=[]),k&&(h.__s||(h.__s=h.state),X.
-getDerivedStateFromProps&&(h.__s==h.state&&(h.__s=To({},h.__s)),To(h.__s,X.getDerivedStateFromProps(O,h.__s)))),_=h.props,x=h.state,h.__v=t,n.__c){if(O!==_&&k&&!X.getDerivedStateFromProps&&h.componentWillReceiveProps&&
-h.componentWillReceiveProps(O,S),t.__v==n.__v&&!(8&h.__g)||!(4&h.__g)&&h.shouldComponentUpdate&&h.shouldComponentUpdate(O,h.__s,S)===!1){t.__v!=n.__v&&(h.props=O,h.state=h.__s,h.__g&=-9),t.__e=n.__e,t.
-__k=n.__k,t.__k.some(function(D){D&&(D.__=t)}),Rr.push.apply(h.__h,h.__k),h.__k=[],h.__h.length&&a.push(h),i=Oo(n);break e}h.componentWillUpdate&&h.componentWillUpdate(O,h.__s,S),k&&h.componentDidUpdate&&
-h.__h.push(function(){h.componentDidUpdate(_,x,v)})}else k&&!X.getDerivedStateFromProps&&h.componentWillMount&&h.componentWillMount(),k&&h.componentDidMount&&h.__h.push(h.componentDidMount);h.context=
-S,h.props=O,h.__P=e,h.__g&=-5,V=Ie.__r,F=k?1:25;do h.__g&=-9,V&&V(t),d=h.render(h.props,h.state=h.__s,h.context);while(8&h.__g&&--F);k&&(Rr.push.apply(h.__h,h.__k),h.__k=[]),h.state=h.__s,h.getChildContext&&
-(o=To({},o,h.getChildContext())),k&&n.__c&&h.getSnapshotBeforeUpdate&&(v=h.getSnapshotBeforeUpdate(_,x)),le=d&&d.type===Nr&&d.key==null?d.props.children:d,O.__P&&(d=i,s=(e=O.__P).namespaceURI,c=r=null,
-n.props&&n.props.__P!=e&&(n.__k.some(function(D){D&&ua(D,D)}),n.__k=null),i=n.__k&&Oo(n,0)),i=Rc(e,le,t,n,o,s,r,a,i,c,f),O.__P&&(t.__e=null,i=d),t.__u&=-161,m&&m.some(So),h.__h.length&&a.push(h),1&h.__g&&
-(h.__g&=-4)}catch(D){if(a.length=$,t.__v=null,c||r)if(D&&D.then){if(t.__u|=128|c,r){for(~(Z=r.indexOf(i||void 0))||(Z=r.length);(N=r[Z-1])&&N.nodeType==8;)Z--;for(;Z<r.length;Z++)if(N=r[Z])if(r[Z]=null,
-Y){if(N==me)break}else{if(N.nodeType!=8)break;N.data.startsWith("$s")&&(me=Cr(Y=N))}}if(!Y){for(;i&&i.nodeType==8&&i.nextSibling;)i=i.nextSibling;Y=i}(d=Cr(Y=t.__c.__z||(t.__c.__z=Y)))?(t.__e=Y,i=d):t.
-__e=i,i=i&&i.nextSibling}else r&&r.some(So);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(te){te&&(te.__=t)}),D&&D.then||Ac(t),(d=n.__c)&&d.__v!=t&&((t.__c=d).__v=t),Ie.__e(D,t,n)}}else
-i=t.__e=Ch(n.__e,t,n,o,s,r,a,c,f,e);return(d=Ie.diffed)&&d(t),i}function Cr(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))
-n++;else if(e.data.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function Ac(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(Ac))}function Lc(e,t,n){for(var o=0;o<n.length;)ca(n[o++],n[o++],n[o++]);Ie.
-__c&&Ie.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(r){r.call(s)})}catch(r){Ie.__e(r,s.__v)}})}function Ch(e,t,n,o,s,r,a,i,c,f){var d,m,$,h,_,x,v,O,k=n.props||Er,P=t.props,S=t.type;
-if(S=="svg"?s="http://www.w3.org/2000/svg":S=="math"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://www.w3.org/1999/xhtml"),r){for(d=0;d<r.length;d++)if((_=r[d])&&(S?_.localName==S:_.nodeType==3)){
-e=_,r[d]=null;break}}if(!e){if(O=f.ownerDocument||document,!S)return O.createTextNode(P);e=O.createElementNS(s,S,P.is?P:f),i&&(Ie.__m&&Ie.__m(t,r),i=!1),r=null}if(S){if(f=S=="template"&&e.content||e,r=
-S=="textarea"&&P.defaultValue!=null?null:r&&aa.call(f.childNodes),!i&&r)for(k={},d=0;d<e.attributes.length;d++)k[(_=e.attributes[d]).name]=_.value;for(d in k)_=k[d],d=="dangerouslySetInnerHTML"?$=_:d==
-"children"||d in P||d=="value"&&"defaultValue"in P||d=="checked"&&"defaultChecked"in P||Tr(e,d,null,_,s);for(d in P)_=P[d],d=="children"?h=_:d=="dangerouslySetInnerHTML"?m=_:d=="value"?x=_:d=="checked"?
-v=_:i&&typeof _!="function"||k[d]===_||Tr(e,d,_,k[d],s);m?(i||$&&(m.__html==$.__html||m.__html==e.innerHTML)||(e.innerHTML=m.__html),t.__k=[]):($&&(e.textContent=""),(S=="foreignObject"||s=="http://ww\
-w.w3.org/1998/Math/MathML"&&Sh.test(S))&&(s="http://www.w3.org/1999/xhtml"),Rc(f,h,t,n,o,s,r,a,r?r[0]:n.__k&&Oo(n,0),i,c),r&&r.some(So)),i&&S!="textarea"||(d="value",S=="progress"&&x==null?e.removeAttribute(
-d):x==null||x===e[d]&&(S!="progress"||x)||Tr(e,d,x,k[d],s),d="checked",v!=null&&v!=e[d]&&Tr(e,d,v,k[d],s))}else k===P||i&&e.data==P||(e.data=P);return e}function ca(e,t,n,o){try{typeof e=="function"?t?
-t.__x=e(t)||1:o&&(o=o.__c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)):e.current=t}catch(s){Ie.__e(s,n)}}function ua(e,t,n){var o,s,r,a;if(Ie.unmount&&Ie.unmount(e),!(o=e.ref)||o.
-current&&o.current!=e.__e||ca(o,null,t,e),o=e.__c){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(i){Ie.__e(i,t)}o.__P=o.__n=null}if(o=e.__k)for(a=0;a<o.length;a++)o[a]&&ua(o[a],t,typeof e.
-type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(s=Cr(o,r=[]))&&(o==e.__e&&r.some(So),So(s),So(o)),So(e.__e)),e.__e=e.__c=e.__=null}function Ph(e,t,n){return this.constructor(e,n)}function Fc(e,t){
-var n,o,s,r;Ie.__&&Ie.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.__k,t.__k=js(Nr,{children:[e]}),s=[],r=[],ia(t,t.__k,o||Er,Er,t.namespaceURI,o?null:t.firstChild?aa.call(t.childNodes):
-null,s,o?o.__e:t.firstChild,n,r),Lc(s,t.__k,r),t.__k.props.children=null}Ie={__e:function(e,t,n,o){for(var s,r,a;t=t.__;)if((s=t.__c)&&(t=s.__v)&&!(1&s.__g)){s.__g|=4;try{if((a=(r=s.constructor)&&r.getDerivedStateFromError)&&s.setState(r.getDerivedStateFromError(e)),s.componentDidCatch&&
-(s.componentDidCatch(e,o||{}),a=1),a&&8&s.__g)return void(s.__g|=2)}catch(i){e=i}}throw Pr=0,e}},Tc=0,kh=function(e){return e!=null&&e.constructor===zs},Mr.prototype.setState=function(e,t){var n=this.
-__s;n&&n!=this.state||(n=this.__s=To({},this.state)),typeof e=="function"&&(e=e(To({},n),this.props)),e&&(To(n,e),this.__v&&(t&&this.__k.push(t),xc(this)))},Mr.prototype.forceUpdate=function(e){this.__v&&
-(this.__g|=4,e&&this.__h.push(e),xc(this))},Mr.prototype.render=Nr,so=[],Pr=0,Oc=function(e,t){return e.__v.__b-t.__v.__b},Or=Symbol(),Mc=/(PointerCapture)$|Capture$/i,la=0,ra={},xh=0;var zc,Dt,qc,fa=Object.is,Ar=0,Vc=[],Lr=[],kt=Ie,Dc=kt.__r,Ic=kt.diffed,Wc=kt.__c,Bc=kt.unmount;function Us(e){var t=zc++;kt.__h&&kt.__h(Dt,t,Ar||e),Ar=0;var n=Dt.__H||(Dt.__H={__:[],__h:[]});return n.
-__[t]||(n.__[t]={})}function B(e){return Ar=1,Eh(Gc,e)}function Eh(e,t,n){var o,s=Us(2);return s.t=e,s.__c||(s.__=[n?n(t):Gc(void 0,t),function(r){var a=(s.__N||s.__)[0],i=s.t(a,r);fa(a,i)||(s.__N=[i,
-s.__[1]],s.__c.setState({}))}],s.__c=Dt,Dt.__f||(Dt.__f=!0,Dt.shouldComponentUpdate=(o=Dt.shouldComponentUpdate,function(r,a,i){var c=this.__H;if(!c)return!0;var f=!1,d=this.props!=r;if(c.__.some(function($){
-$.__N&&(f=!0,fa($.__[0],$.__N[0])||(d=!0))}),o){var m=o.call(this,r,a,i);return f?m||d:m}return!f||d}))),s.__}function It(e,t){var n=Us(3);!kt.__s&&pa(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,Dt.__H.__h.push(
-n))}function xe(e,t){var n=Us(4);!kt.__s&&pa(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,Dt.__h.push(n))}function pe(e){return Ar=5,je(function(){return{current:e}},[])}function je(e,t){var n=Us(7);return pa(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Uc(e){var t=Us(10),n=B();return t.__=e,Dt.componentDidCatch||(Dt.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){return n[1]()}]}function Jc(e){for(var t,n=[],o=function(){try{Vs(t)}catch(s){e?kt.__e(s,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw s},n.push(t))}};t=Lr.shift();)o();Lr=n}function Rh(){var e;do for(Jc(1);e=Vc.shift();){
-var t=e.__H;if(e.__P&&t)try{t.__h.some(Vs),t.__h.some(da),t.__h=[]}catch(n){t.__h=[],kt.__e(n,e.__v)}}while(Lr.length)}kt.__k=Jc,kt.__r=function(e){Dc&&Dc(e);var t=e.__c,n=t.__H;n&&(Dt==t?t.__h=[]:(n.
-__h.some(Vs),n.__h.some(da)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N),o.u=o.__N=void 0})),Dt=t,zc=0},kt.diffed=function(e){Ic&&Ic(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&jc(Vc.push(t)),t.
-__H.__.some(function(n){n.u&&(n.__H=n.u)})),Dt=null},kt.__c=function(e,t){t.some(function(n){try{n.__h.some(Vs),n.__h=n.__h.filter(function(o){return!o.__||da(o)})}catch(o){n.__h=[function(){throw o}]}}),
-Wc&&Wc(e,t)},kt.unmount=function(e){Bc&&Bc(e);var t,n,o=e.__c;o&&o.__H&&(o.__H.__.some(function(s){try{if(s.__P&&s.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}s.__P=n,jc(
-Lr.push(s))}else Vs(s)}catch(r){t=r}}),o.__H=void 0,t&&kt.__e(t,o.__v))};var Hc=typeof requestAnimationFrame=="function";function Nh(e){var t=function(){clearTimeout(n),Hc&&cancelAnimationFrame(o),setTimeout(
-e)},n=setTimeout(t,35),o=Hc&&requestAnimationFrame(t)}function jc(e){e!=1&&qc==kt.requestAnimationFrame||((qc=kt.requestAnimationFrame)||Nh)(Rh)}function Vs(e){var t=e.__c;typeof t=="function"&&(e.__c=
-void 0,t())}function da(e){e.__c=e.__()}function pa(e,t){return!e||e.length!=t.length||t.some(function(n,o){return!fa(n,e[o])})}function Gc(e,t){return typeof t=="function"?t(e):t}var Kc=new URL("../../api/v1/",import.meta.url),ma=`pogod ${Kc.pathname}`,Ah=1e4,Mo=new EventTarget,Je={name:"",role:"",session:!1,tokens:!1},In=class extends Error{constructor(t,n,o=0){super(n),this.
-status=t,this.count=o}};function ot(e){return e instanceof In?e:new In(0,String(e))}function qr(){return Je.role==="read"||Xe()}function Xe(){return Je.role==="operate"||Je.role==="admin"}function ae(e,t){
-let o=Object.entries(t).filter(([,s])=>s!==void 0&&s!=="").map(([s,r])=>`${s}=${encodeURIComponent(String(r))}`).join("&");return o?`${e}?${o}`:e}function ie(...e){return e.map(encodeURIComponent).join(
-"/")}function Cn(e,t){let n=AbortSignal.timeout(Ah);return ha("GET",e,{signal:t?AbortSignal.any([t,n]):n})}async function we(e,t,n){let o={body:typeof n=="object"?JSON.stringify(n):n};try{return await ha(
-e,t,o)}catch(s){if(ot(s).status!==419)throw s;return await ba(),ha(e,t,o)}}function ro(){Mo.dispatchEvent(new Event("change"))}async function ha(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new In(400,
-'A browser cannot ask for the names "." and "..".');let o=new Headers({Accept:"application/json"}),s=$a();s&&o.set("Authorization",`Bearer ${s}`),e==="GET"?Lh(o):(o.set("Content-Type","application/jso\
-n"),Je.csrf_token&&o.set("X-CSRF-TOKEN",Je.csrf_token));let r=e==="GET"?"":" The change may have been made: look before you try again.",a;try{a=await fetch(new URL(t,Kc),{...n,method:e,headers:o})}catch{
-throw new In(0,`The node does not answer.${r}`)}let i=await a.json().catch(()=>{});if(a.ok&&(i!==void 0||a.status===204))return i;[401,403].includes(a.status)&&t!=="session"&&Mo.dispatchEvent(new Event(
-"refused"));let c=i?.message??`The answer (${a.status}) is not one of pogod's.`,f=r&&a.status>=500?`${String(c).replace(/\.$/,"")}.${r}`:c;throw new In(a.status,i?.detail??f,i?.count)}function Lh(e){let t=`${Qc(
-16)}-${Qc(8)}`;e.set("traceparent",`00-${t}-00`),e.set("sentry-trace",`${t}-0`)}function Qc(e){return Array.from(crypto.getRandomValues(new Uint8Array(e)),t=>t.toString(16).padStart(2,"0")).join("")}var Fr="";
-function $a(){try{return localStorage.getItem(ma)??Fr}catch{return Fr}}function ga(e){Fr="";try{e?localStorage.setItem(ma,e):localStorage.removeItem(ma)}catch{Fr=e}}async function ba(){let e=$a();try{
-Je=await Cn("session")}catch(t){if(ot(t).status!==401||!e)throw t;$a()===e&&ga(""),Je=await Cn("session")}return Je}async function Yc(e){let t=await we("POST","session",e);ga(t.secret)}async function Zc(){
-try{await we("DELETE","session")}finally{ga("")}}function A(e,t={}){return ae(`#/${e}`,t)}function Ge({queue:e,id:t}){return A("job",{queue:e,id:t})}function _a(){let[,e="",t=""]=/^#\/([^?]*)\??(.*)$/.exec(location.hash)??[];return{view:e,params:Object.
-fromEntries(new URLSearchParams(t))}}function _e(e){let{view:t,params:n}=_a();return A(t,{...n,...e})}function lo(e){location.hash=e}function Co(e){location.replace(e)}function Xc(){let[e,t]=B(_a);return It(
-()=>{let n=()=>t(_a());return addEventListener("hashchange",n),n(),()=>removeEventListener("hashchange",n)},[]),e}function Js(e){let t;return()=>t??=e()}var Fh=Js(()=>new Intl.NumberFormat("en")),qh=Js(()=>new Intl.NumberFormat("en",{notation:"compact",maximumSignificantDigits:3})),eu=Js(()=>new Intl.DateTimeFormat(
-"en-GB",{day:"numeric",month:"short",hour:"2-digit",minute:"2-digit",second:"2-digit",timeZoneName:"short"})),Dh=Js(()=>new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit"})),Ih=Js(()=>new Intl.
-DateTimeFormat("en-GB",{weekday:"short",day:"numeric"})),ce="\u2013",M=e=>Fh().format(e),Wn=e=>qh().format(e);function et(e){return e===null?ce:e>0&&e<.01?"<0.01":e>=100?M(Math.round(e)):String(Number(
-e.toFixed(e>=10?1:2)))}function H(e,t,n=`${t}s`){return`${M(e)} ${e===1?t:n}`}function Yt(e){let t=Math.min(Math.floor(Math.log2(Math.max(e,1))/10),4);return`${et(e/1024**t)} ${["B","KiB","MiB","GiB",
-"TiB"][t]}`}function Po(e){return e>0&&e<.01?"<1%":`${Math.floor(e*100+1e-9)}%`}function re(e){return e===null?ce:e<.001?"<1 ms":e<.9995?`${et(Math.round(e*1e4)/10)} ms`:e<59.95?`${et(Math.round(e*10)/
-10)} s`:Ne(Math.round(e))}function Ne(e){let t=Math.max(Math.floor(e),0),n=(o,s,r,a)=>{let i=Math.floor(t%o/r);return`${Math.floor(t/o)} ${s}${i&&t<10*o?` ${i} ${a}`:""}`};return t<60?`${t} s`:t<3600?
-n(60,"min",1,"s"):t<86400?n(3600,"h",60,"min"):n(86400,"d",3600,"h")}var wa=0;function tu(e){let t=Date.parse(e)-Date.now();Math.abs(t-wa)>3e3&&(wa=t)}var st=()=>(Date.now()+wa)/1e3,E=e=>Date.parse(e)/
-1e3,rt=e=>Ne(st()-E(e));function Bn(e){let t=st()-E(e);return Math.abs(t)<1?t>0?"just now":"now":t>0?`${Ne(t).split(" ",2).join(" ")} ago`:`in ${Ne(t>-60?-t:Math.floor(-t/60)*60)}`}var Dr=()=>eu().formatToParts().
-find(({type:e})=>e==="timeZoneName")?.value??"",Se=e=>eu().format(e*1e3),Gs=e=>Dh().format(e*1e3),nu=e=>Ih().format(e*1e3);function Oe(e){let t=/^(?!pogo)[a-z]+[ ,]/.test(e)?e[0].toUpperCase()+e.slice(
-1):e;return/[.!?]$/.test(t)||!t?t:`${t}.`}function Pn(e){return e.split(`
-`,1)[0].replace(/^Laravel: /,"").replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/," in ")}function is(e){return Pn(e).replace(/^(?:\w+\\)+(?=\w+(?:: | in |$))/,"")}var xt={ready:"Ready",delayed:"De\
-layed",reserved:"Running",failed:"Failed",completed:"Completed"};var Wh=1e4,Bh=350,ya=!1,va=0,Qs=()=>history.state??{};function Ir(e){history.replaceState({...Qs(),...e},"")}function ou(e,t){let n=pe(null),o=pe(t);return xe(()=>(o.current!==t&&(n.current?.contains(
-document.activeElement)||n.current?.focus({preventScroll:!0}),scrollTo(0,0)),o.current=t,Qs().top===void 0?void 0:Hh(Qs())),[e]),n}function Hh({top:e=0,link:t}){let n=new AbortController,o=new ResizeObserver(
-a),s=setTimeout(r,Wh);function r(){ya=!1,clearTimeout(s),o.disconnect(),n.abort()}function a(){scrollTo(0,e);let c=[...document.querySelector("main")?.getElementsByTagName("a")??[]].find(({hash:f})=>f===
-t);c?.focus({preventScroll:!0}),scrollY>=e-1&&(c||!t)&&r()}ya=!0;for(let i of["wheel","pointerdown","keydown"])addEventListener(i,r,{signal:n.signal,passive:!0});return o.observe(document.body),r}function jh({
-target:e}){let t=e instanceof Element?e.closest("a"):null;t&&Ir({top:scrollY,link:t.closest("main")?t.hash:void 0})}function zh(){clearTimeout(va),ya||(va=setTimeout(()=>Ir({top:scrollY,link:void 0}),
-Bh))}history.scrollRestoration="manual";addEventListener("click",jh);addEventListener("scroll",zh,{passive:!0});addEventListener("popstate",()=>clearTimeout(va));var $e=2e3,Te=5e3,lt=15e3;function ka(e,t){let n=new AbortController,o=0;async function s(i){clearTimeout(o),n.abort();let{signal:c}=n=new AbortController;(i||!document.hidden)&&await e(c,i),c.aborted||
+e.removeAttribute(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function q$(e){return function(t){var n=this.__e;if(n){if(n=n[e],t[Mr]==null)t[Mr]=ca++;else if(t[Mr]<this.__a[e])return;return n(Ie.event?
+Ie.event(t):t)}}}function fa(e,t,n,o,s,r,a,i,c,f){var d,m,h,$,w,y,k,O,x,C,S,V,q,ce,Y,me,Z,R,X=t.type;if(t.constructor!==Vs)return null;128&n.__u&&(c=32&n.__u,d=n.__c.__z)&&(t.__u|=c,m=r=[],d.nodeType==
+8?i=Cr(d,r):r.push(d),i=r[0]||i),(d=Ie.__b)&&d(t);e:if(typeof X=="function"){h=a.length;try{if(O=t.props,x=(d=X.prototype)&&d.render,C=(d=X.contextType)&&o[d.__c],S=d?C?C.props.value:d.__:o,($=n.__c)?
+(t.__c=$,2&$.__g&&($.__g|=1)):(x?t.__c=$=new X(O,S):(t.__c=$=new Pr(O,S),$.constructor=X,$.render=D$),C&&C.sub($),$.state||($.state={}),$.__n=o,$.__g|=8,$.__h=[],$.__k=[]),x&&($.__s||($.__s=$.state),X.
+getDerivedStateFromProps&&($.__s==$.state&&($.__s=To({},$.__s)),To($.__s,X.getDerivedStateFromProps(O,$.__s)))),w=$.props,y=$.state,$.__v=t,n.__c){if(O!==w&&x&&!X.getDerivedStateFromProps&&$.componentWillReceiveProps&&
+$.componentWillReceiveProps(O,S),t.__v==n.__v&&!(8&$.__g)||!(4&$.__g)&&$.shouldComponentUpdate&&$.shouldComponentUpdate(O,$.__s,S)===!1){t.__v!=n.__v&&($.props=O,$.state=$.__s,$.__g&=-9),t.__e=n.__e,t.
+__k=n.__k,t.__k.some(function(D){D&&(D.__=t)}),Ar.push.apply($.__h,$.__k),$.__k=[],$.__h.length&&a.push($),i=Oo(n);break e}$.componentWillUpdate&&$.componentWillUpdate(O,$.__s,S),x&&$.componentDidUpdate&&
+$.__h.push(function(){$.componentDidUpdate(w,y,k)})}else x&&!X.getDerivedStateFromProps&&$.componentWillMount&&$.componentWillMount(),x&&$.componentDidMount&&$.__h.push($.componentDidMount);$.context=
+S,$.props=O,$.__P=e,$.__g&=-5,V=Ie.__r,q=x?1:25;do $.__g&=-9,V&&V(t),d=$.render($.props,$.state=$.__s,$.context);while(8&$.__g&&--q);x&&(Ar.push.apply($.__h,$.__k),$.__k=[]),$.state=$.__s,$.getChildContext&&
+(o=To({},o,$.getChildContext())),x&&n.__c&&$.getSnapshotBeforeUpdate&&(k=$.getSnapshotBeforeUpdate(w,y)),ce=d&&d.type===Rr&&d.key==null?d.props.children:d,O.__P&&(d=i,s=(e=O.__P).namespaceURI,c=r=null,
+n.props&&n.props.__P!=e&&(n.__k.some(function(D){D&&pa(D,D)}),n.__k=null),i=n.__k&&Oo(n,0)),i=Fc(e,ce,t,n,o,s,r,a,i,c,f),O.__P&&(t.__e=null,i=d),t.__u&=-161,m&&m.some(So),$.__h.length&&a.push($),1&$.__g&&
+($.__g&=-4)}catch(D){if(a.length=h,t.__v=null,c||r)if(D&&D.then){if(t.__u|=128|c,r){for(~(Z=r.indexOf(i||void 0))||(Z=r.length);(R=r[Z-1])&&R.nodeType==8;)Z--;for(;Z<r.length;Z++)if(R=r[Z])if(r[Z]=null,
+Y){if(R==me)break}else{if(R.nodeType!=8)break;R.data.startsWith("$s")&&(me=Cr(Y=R))}}if(!Y){for(;i&&i.nodeType==8&&i.nextSibling;)i=i.nextSibling;Y=i}(d=Cr(Y=t.__c.__z||(t.__c.__z=Y)))?(t.__e=Y,i=d):t.
+__e=i,i=i&&i.nextSibling}else r&&r.some(So);else t.__e=n.__e;t.__k||(t.__k=n.__k||[]),t.__k.some(function(te){te&&(te.__=t)}),D&&D.then||Ic(t),(d=n.__c)&&d.__v!=t&&((t.__c=d).__v=t),Ie.__e(D,t,n)}}else
+i=t.__e=F$(n.__e,t,n,o,s,r,a,c,f,e);return(d=Ie.diffed)&&d(t),i}function Cr(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith("$s"))
+n++;else if(e.data.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function Ic(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(Ic))}function Wc(e,t,n){for(var o=0;o<n.length;)da(n[o++],n[o++],n[o++]);Ie.
+__c&&Ie.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(r){r.call(s)})}catch(r){Ie.__e(r,s.__v)}})}function F$(e,t,n,o,s,r,a,i,c,f){var d,m,h,$,w,y,k,O,x=n.props||Er,C=t.props,S=t.type;
+if(S=="svg"?s="http://www.w3.org/2000/svg":S=="math"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://www.w3.org/1999/xhtml"),r){for(d=0;d<r.length;d++)if((w=r[d])&&(S?w.localName==S:w.nodeType==3)){
+e=w,r[d]=null;break}}if(!e){if(O=f.ownerDocument||document,!S)return O.createTextNode(C);e=O.createElementNS(s,S,C.is?C:f),i&&(Ie.__m&&Ie.__m(t,r),i=!1),r=null}if(S){if(f=S=="template"&&e.content||e,r=
+S=="textarea"&&C.defaultValue!=null?null:r&&ua.call(f.childNodes),!i&&r)for(x={},d=0;d<e.attributes.length;d++)x[(w=e.attributes[d]).name]=w.value;for(d in x)w=x[d],d=="dangerouslySetInnerHTML"?h=w:d==
+"children"||d in C||d=="value"&&"defaultValue"in C||d=="checked"&&"defaultChecked"in C||Or(e,d,null,w,s);for(d in C)w=C[d],d=="children"?$=w:d=="dangerouslySetInnerHTML"?m=w:d=="value"?y=w:d=="checked"?
+k=w:i&&typeof w!="function"||x[d]===w||Or(e,d,w,x[d],s);m?(i||h&&(m.__html==h.__html||m.__html==e.innerHTML)||(e.innerHTML=m.__html),t.__k=[]):(h&&(e.textContent=""),(S=="foreignObject"||s=="http://ww\
+w.w3.org/1998/Math/MathML"&&A$.test(S))&&(s="http://www.w3.org/1999/xhtml"),Fc(f,$,t,n,o,s,r,a,r?r[0]:n.__k&&Oo(n,0),i,c),r&&r.some(So)),i&&S!="textarea"||(d="value",S=="progress"&&y==null?e.removeAttribute(
+d):y==null||y===e[d]&&(S!="progress"||y)||Or(e,d,y,x[d],s),d="checked",k!=null&&k!=e[d]&&Or(e,d,k,x[d],s))}else x===C||i&&e.data==C||(e.data=C);return e}function da(e,t,n,o){try{typeof e=="function"?t?
+t.__x=e(t)||1:o&&(o=o.__c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)):e.current=t}catch(s){Ie.__e(s,n)}}function pa(e,t,n){var o,s,r,a;if(Ie.unmount&&Ie.unmount(e),!(o=e.ref)||o.
+current&&o.current!=e.__e||da(o,null,t,e),o=e.__c){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(i){Ie.__e(i,t)}o.__P=o.__n=null}if(o=e.__k)for(a=0;a<o.length;a++)o[a]&&pa(o[a],t,typeof e.
+type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(s=Cr(o,r=[]))&&(o==e.__e&&r.some(So),So(s),So(o)),So(e.__e)),e.__e=e.__c=e.__=null}function D$(e,t,n){return this.constructor(e,n)}function Bc(e,t){
+var n,o,s,r;Ie.__&&Ie.__(e,t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.__k,t.__k=zs(Rr,{children:[e]}),s=[],r=[],fa(t,t.__k,o||Er,Er,t.namespaceURI,o?null:t.firstChild?ua.call(t.childNodes):
+null,s,o?o.__e:t.firstChild,n,r),Wc(s,t.__k,r),t.__k.props.children=null}Ie={__e:function(e,t,n,o){for(var s,r,a;t=t.__;)if((s=t.__c)&&(t=s.__v)&&!(1&s.__g)){s.__g|=4;try{if((a=(r=s.constructor)&&r.getDerivedStateFromError)&&s.setState(r.getDerivedStateFromError(e)),s.componentDidCatch&&
+(s.componentDidCatch(e,o||{}),a=1),a&&8&s.__g)return void(s.__g|=2)}catch(i){e=i}}throw Nr=0,e}},Nc=0,N$=function(e){return e!=null&&e.constructor===Vs},Pr.prototype.setState=function(e,t){var n=this.
+__s;n&&n!=this.state||(n=this.__s=To({},this.state)),typeof e=="function"&&(e=e(To({},n),this.props)),e&&(To(n,e),this.__v&&(t&&this.__k.push(t),Pc(this)))},Pr.prototype.forceUpdate=function(e){this.__v&&
+(this.__g|=4,e&&this.__h.push(e),Pc(this))},Pr.prototype.render=Rr,ro=[],Nr=0,Ec=function(e,t){return e.__v.__b-t.__v.__b},Mr=Symbol(),Ac=/(PointerCapture)$|Capture$/i,ca=0,ia={},E$=0;var Qc,Dt,Hc,ma=Object.is,Lr=0,Kc=[],qr=[],kt=Ie,jc=kt.__r,zc=kt.diffed,Vc=kt.__c,Uc=kt.unmount;function Js(e){var t=Qc++;kt.__h&&kt.__h(Dt,t,Lr||e),Lr=0;var n=Dt.__H||(Dt.__H={__:[],__h:[]});return n.
+__[t]||(n.__[t]={})}function j(e){return Lr=1,I$(Xc,e)}function I$(e,t,n){var o,s=Js(2);return s.t=e,s.__c||(s.__=[n?n(t):Xc(void 0,t),function(r){var a=(s.__N||s.__)[0],i=s.t(a,r);ma(a,i)||(s.__N=[i,
+s.__[1]],s.__c.setState({}))}],s.__c=Dt,Dt.__f||(Dt.__f=!0,Dt.shouldComponentUpdate=(o=Dt.shouldComponentUpdate,function(r,a,i){var c=this.__H;if(!c)return!0;var f=!1,d=this.props!=r;if(c.__.some(function(h){
+h.__N&&(f=!0,ma(h.__[0],h.__N[0])||(d=!0))}),o){var m=o.call(this,r,a,i);return f?m||d:m}return!f||d}))),s.__}function It(e,t){var n=Js(3);!kt.__s&&ha(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,Dt.__H.__h.push(
+n))}function xe(e,t){var n=Js(4);!kt.__s&&ha(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,Dt.__h.push(n))}function ue(e){return Lr=5,Ve(function(){return{current:e}},[])}function Ve(e,t){var n=Js(7);return ha(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Yc(e){var t=Js(10),n=j();return t.__=e,Dt.componentDidCatch||(Dt.componentDidCatch=function(o,s){t.__&&t.__(o,s),n[1](o)}),[n[0],function(){return n[1]()}]}function Zc(e){for(var t,n=[],o=function(){try{Us(t)}catch(s){e?kt.__e(s,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw s},n.push(t))}};t=qr.shift();)o();qr=n}function W$(){var e;do for(Zc(1);e=Kc.shift();){
+var t=e.__H;if(e.__P&&t)try{t.__h.some(Us),t.__h.some($a),t.__h=[]}catch(n){t.__h=[],kt.__e(n,e.__v)}}while(qr.length)}kt.__k=Zc,kt.__r=function(e){jc&&jc(e);var t=e.__c,n=t.__H;n&&(Dt==t?t.__h=[]:(n.
+__h.some(Us),n.__h.some($a)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N),o.u=o.__N=void 0})),Dt=t,Qc=0},kt.diffed=function(e){zc&&zc(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&Gc(Kc.push(t)),t.
+__H.__.some(function(n){n.u&&(n.__H=n.u)})),Dt=null},kt.__c=function(e,t){t.some(function(n){try{n.__h.some(Us),n.__h=n.__h.filter(function(o){return!o.__||$a(o)})}catch(o){n.__h=[function(){throw o}]}}),
+Vc&&Vc(e,t)},kt.unmount=function(e){Uc&&Uc(e);var t,n,o=e.__c;o&&o.__H&&(o.__H.__.some(function(s){try{if(s.__P&&s.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}s.__P=n,Gc(
+qr.push(s))}else Us(s)}catch(r){t=r}}),o.__H=void 0,t&&kt.__e(t,o.__v))};var Jc=typeof requestAnimationFrame=="function";function B$(e){var t=function(){clearTimeout(n),Jc&&cancelAnimationFrame(o),setTimeout(
+e)},n=setTimeout(t,35),o=Jc&&requestAnimationFrame(t)}function Gc(e){e!=1&&Hc==kt.requestAnimationFrame||((Hc=kt.requestAnimationFrame)||B$)(W$)}function Us(e){var t=e.__c;typeof t=="function"&&(e.__c=
+void 0,t())}function $a(e){e.__c=e.__()}function ha(e,t){return!e||e.length!=t.length||t.some(function(n,o){return!ma(n,e[o])})}function Xc(e,t){return typeof t=="function"?t(e):t}var tu=new URL("../../api/v1/",import.meta.url),ga=`pogod ${tu.pathname}`,H$=1e4,Mo=new EventTarget,Ye={name:"",role:"",session:!1,tokens:!1},Hn=class extends Error{constructor(t,n,o=0){super(n),this.
+status=t,this.count=o}};function rt(e){return e instanceof Hn?e:new Hn(0,String(e))}function Dr(){return Ye.role==="read"||We()}function We(){return Ye.role==="operate"||Ye.role==="admin"}function le(e,t){
+let o=Object.entries(t).filter(([,s])=>s!==void 0&&s!=="").map(([s,r])=>`${s}=${encodeURIComponent(String(r))}`).join("&");return o?`${e}?${o}`:e}function oe(...e){return e.map(encodeURIComponent).join(
+"/")}function Nn(e,t){let n=AbortSignal.timeout(H$);return ba("GET",e,{signal:t?AbortSignal.any([t,n]):n})}async function $e(e,t,n){let o={body:typeof n=="object"?JSON.stringify(n):n};try{return await ba(
+e,t,o)}catch(s){if(rt(s).status!==419)throw s;return await ya(),ba(e,t,o)}}function lo(){Mo.dispatchEvent(new Event("change"))}async function ba(e,t,n){if(/\/\.\.?(?:[/?]|$)/.test(t))throw new Hn(400,
+'A browser cannot ask for the names "." and "..".');let o=new Headers({Accept:"application/json"}),s=_a();s&&o.set("Authorization",`Bearer ${s}`),e==="GET"?j$(o):(o.set("Content-Type","application/jso\
+n"),Ye.csrf_token&&o.set("X-CSRF-TOKEN",Ye.csrf_token));let r=e==="GET"?"":" The change may have been made: look before you try again.",a;try{a=await fetch(new URL(t,tu),{...n,method:e,headers:o})}catch{
+throw new Hn(0,`The node does not answer.${r}`)}let i=await a.json().catch(()=>{});if(a.ok&&(i!==void 0||a.status===204))return i;[401,403].includes(a.status)&&t!=="session"&&Mo.dispatchEvent(new Event(
+"refused"));let c=i?.message??`The answer (${a.status}) is not one of pogod's.`,f=r&&a.status>=500?`${String(c).replace(/\.$/,"")}.${r}`:c;throw new Hn(a.status,i?.detail??f,i?.count)}function j$(e){let t=`${eu(
+16)}-${eu(8)}`;e.set("traceparent",`00-${t}-00`),e.set("sentry-trace",`${t}-0`)}function eu(e){return Array.from(crypto.getRandomValues(new Uint8Array(e)),t=>t.toString(16).padStart(2,"0")).join("")}var Fr="";
+function _a(){try{return localStorage.getItem(ga)??Fr}catch{return Fr}}function wa(e){Fr="";try{e?localStorage.setItem(ga,e):localStorage.removeItem(ga)}catch{Fr=e}}async function ya(){let e=_a();try{
+Ye=await Nn("session")}catch(t){if(rt(t).status!==401||!e)throw t;_a()===e&&wa(""),Ye=await Nn("session")}return Ye}async function nu(e){let t=await $e("POST","session",e);wa(t.secret)}async function ou(){
+try{await $e("DELETE","session")}finally{wa("")}}function E(e,t={}){return le(`#/${e}`,t)}function Be({queue:e,id:t}){return E("job",{queue:e,id:t})}function va(){let[,e="",t=""]=/^#\/([^?]*)\??(.*)$/.exec(location.hash)??[];return{view:e,params:Object.
+fromEntries(new URLSearchParams(t))}}function ye(e){let{view:t,params:n}=va();return E(t,{...n,...e})}function ao(e){location.hash=e}function Po(e){location.replace(e)}function su(){let[e,t]=j(va);return It(
+()=>{let n=()=>t(va());return addEventListener("hashchange",n),n(),()=>removeEventListener("hashchange",n)},[]),e}function Gs(e){let t;return()=>t??=e()}var z$=Gs(()=>new Intl.NumberFormat("en")),V$=Gs(()=>new Intl.NumberFormat("en",{notation:"compact",maximumSignificantDigits:3})),ru=Gs(()=>new Intl.DateTimeFormat(
+"en-GB",{day:"numeric",month:"short",hour:"2-digit",minute:"2-digit",second:"2-digit",timeZoneName:"short"})),U$=Gs(()=>new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit"})),J$=Gs(()=>new Intl.
+DateTimeFormat("en-GB",{weekday:"short",day:"numeric"})),de="\u2013",M=e=>z$().format(e),jn=e=>V$().format(e);function nt(e){return e===null?de:e>0&&e<.01?"<0.01":e>=100?M(Math.round(e)):String(Number(
+e.toFixed(e>=10?1:2)))}function W(e,t,n=`${t}s`){return`${M(e)} ${e===1?t:n}`}function Yt(e){let t=Math.min(Math.floor(Math.log2(Math.max(e,1))/10),4);return`${nt(e/1024**t)} ${["B","KiB","MiB","GiB",
+"TiB"][t]}`}function Co(e){return e>0&&e<.01?"<1%":`${Math.floor(e*100+1e-9)}%`}function ae(e){return e===null?de:e<.001?"<1 ms":e<.9995?`${nt(Math.round(e*1e4)/10)} ms`:e<59.95?`${nt(Math.round(e*10)/
+10)} s`:Oe(Math.round(e))}function Oe(e){let t=Math.max(Math.floor(e),0),n=(o,s,r,a)=>{let i=Math.floor(t%o/r);return`${Math.floor(t/o)} ${s}${i&&t<10*o?` ${i} ${a}`:""}`};return t<60?`${t} s`:t<3600?
+n(60,"min",1,"s"):t<86400?n(3600,"h",60,"min"):n(86400,"d",3600,"h")}var ka=0;function lu(e){let t=Date.parse(e)-Date.now();Math.abs(t-ka)>3e3&&(ka=t)}var lt=()=>(Date.now()+ka)/1e3,N=e=>Date.parse(e)/
+1e3,at=e=>Oe(lt()-N(e));function zn(e){let t=lt()-N(e);return Math.abs(t)<1?t>0?"just now":"now":t>0?`${Oe(t).split(" ",2).join(" ")} ago`:`in ${Oe(t>-60?-t:Math.floor(-t/60)*60)}`}var Ir=()=>ru().formatToParts().
+find(({type:e})=>e==="timeZoneName")?.value??"",Se=e=>ru().format(e*1e3),Qs=e=>U$().format(e*1e3),au=e=>J$().format(e*1e3);function Me(e){let t=/^(?!pogo)[a-z]+[ ,]/.test(e)?e[0].toUpperCase()+e.slice(
+1):e;return/[.!?]$/.test(t)||!t?t:`${t}.`}function En(e){return e.split(`
+`,1)[0].replace(/^Laravel: /,"").replace(/ in \/\S*\/(?=[^/\s]+:(?:\d+|‹…›)$)/," in ")}function cs(e){return En(e).replace(/^(?:\w+\\)+(?=\w+(?:: | in |$))/,"")}var xt={ready:"Ready",delayed:"De\
+layed",reserved:"Running",failed:"Failed",completed:"Completed"};var G$=1e4,Q$=350,xa=!1,Sa=0,Ks=()=>history.state??{};function Wr(e){history.replaceState({...Ks(),...e},"")}function iu(e,t){let n=ue(null),o=ue(t);return xe(()=>(o.current!==t&&(n.current?.contains(
+document.activeElement)||n.current?.focus({preventScroll:!0}),scrollTo(0,0)),o.current=t,Ks().top===void 0?void 0:K$(Ks())),[e]),n}function K$({top:e=0,link:t}){let n=new AbortController,o=new ResizeObserver(
+a),s=setTimeout(r,G$);function r(){xa=!1,clearTimeout(s),o.disconnect(),n.abort()}function a(){scrollTo(0,e);let c=[...document.querySelector("main")?.getElementsByTagName("a")??[]].find(({hash:f})=>f===
+t);c?.focus({preventScroll:!0}),scrollY>=e-1&&(c||!t)&&r()}xa=!0;for(let i of["wheel","pointerdown","keydown"])addEventListener(i,r,{signal:n.signal,passive:!0});return o.observe(document.body),r}function Y$({
+target:e}){let t=e instanceof Element?e.closest("a"):null;t&&Wr({top:scrollY,link:t.closest("main")?t.hash:void 0})}function Z$(){clearTimeout(Sa),xa||(Sa=setTimeout(()=>Wr({top:scrollY,link:void 0}),
+Q$))}history.scrollRestoration="manual";addEventListener("click",Y$);addEventListener("scroll",Z$,{passive:!0});addEventListener("popstate",()=>clearTimeout(Sa));var ge=2e3,Te=5e3,Ue=15e3;function Ta(e,t){let n=new AbortController,o=0;async function s(i){clearTimeout(o),n.abort();let{signal:c}=n=new AbortController;(i||!document.hidden)&&await e(c,i),c.aborted||
 (o=setTimeout(s,t,!1))}let r=()=>s(!0),a=()=>document.hidden||s(!1);return Mo.addEventListener("change",r),document.addEventListener("visibilitychange",a),s(!0),()=>{clearTimeout(o),n.abort(),Mo.removeEventListener(
-"change",r),document.removeEventListener("visibilitychange",a)}}var Vh=0;function xa(e){xe(()=>{let t=n=>document.querySelector("main")?.setAttribute("aria-busy",String((Vh+=n)>0));return t(Number(e)),
-()=>t(-Number(e))},[e])}function j(e,t){let[n,o]=B({});return xa(e!==""&&n.path!==e),xe(()=>{if(e)return ka(async s=>{try{let r=await Cn(e,s);s.aborted||o({path:e,data:r})}catch(r){if(s.aborted)return;
-let a=ot(r);o(i=>({path:e,data:i.path===e?i.data:void 0,problem:a}))}},t)},[e,t]),e?n:{}}function su(){let[,e]=B(0);xe(()=>{let t=setInterval(()=>document.hidden||e(n=>n+1),1e3);return()=>clearInterval(
-t)},[])}function cs(e){return e?matchMedia("(hover: hover)").matches&&e.matches(":hover")||!!e.querySelector(":focus-visible"):!1}var lu=function(e,t,n,o){var s;t[0]=0;for(var r=1;r<t.length;r++){var a=t[r++],i=t[r]?(t[0]|=a?1:2,n[t[r++]]):t[++r];a===3?o[0]=i:a===4?o[1]=Object.assign(o[1]||{},i):a===5?(o[1]=o[1]||{})[t[++r]]=i:a===
-6?o[1][t[++r]]+=i+"":a?(s=e.apply(i,lu(e,i,n,["",null])),o.push(s),i[0]?t[0]|=2:(t[r-2]=0,t[r]=s)):o.push(i)}return o},ru=new Map;function au(e){var t=ru.get(this);return t||(t=new Map,ru.set(this,t)),
-(t=lu(this,t.get(e)||(t.set(e,t=(function(n){for(var o,s,r=1,a="",i="",c=[0],f=function($){r===1&&($||(a=a.replace(/^\s*\n\s*|\s*\n\s*$/g,"")))?c.push(0,$,a):r===3&&($||a)?(c.push(3,$,a),r=2):r===2&&a===
-"..."&&$?c.push(4,$,0):r===2&&a&&!$?c.push(5,0,!0,a):r>=5&&((a||!$&&r===5)&&(c.push(r,0,a,s),r=6),$&&(c.push(r,$,0,s),r=6)),a=""},d=0;d<n.length;d++){d&&(r===1&&f(),f(d));for(var m=0;m<n[d].length;m++)
+"change",r),document.removeEventListener("visibilitychange",a)}}var X$=0;function Oa(e){xe(()=>{let t=n=>document.querySelector("main")?.setAttribute("aria-busy",String((X$+=n)>0));return t(Number(e)),
+()=>t(-Number(e))},[e])}function B(e,t){let[n,o]=j({});return Oa(e!==""&&n.path!==e),xe(()=>{if(e)return Ta(async s=>{try{let r=await Nn(e,s);s.aborted||o({path:e,data:r})}catch(r){if(s.aborted)return;
+let a=rt(r);o(i=>({path:e,data:i.path===e?i.data:void 0,problem:a}))}},t)},[e,t]),e?n:{}}function cu(){let[,e]=j(0);xe(()=>{let t=setInterval(()=>document.hidden||e(n=>n+1),1e3);return()=>clearInterval(
+t)},[])}function us(e){return e?matchMedia("(hover: hover)").matches&&e.matches(":hover")||!!e.querySelector(":focus-visible"):!1}var fu=function(e,t,n,o){var s;t[0]=0;for(var r=1;r<t.length;r++){var a=t[r++],i=t[r]?(t[0]|=a?1:2,n[t[r++]]):t[++r];a===3?o[0]=i:a===4?o[1]=Object.assign(o[1]||{},i):a===5?(o[1]=o[1]||{})[t[++r]]=i:a===
+6?o[1][t[++r]]+=i+"":a?(s=e.apply(i,fu(e,i,n,["",null])),o.push(s),i[0]?t[0]|=2:(t[r-2]=0,t[r]=s)):o.push(i)}return o},uu=new Map;function du(e){var t=uu.get(this);return t||(t=new Map,uu.set(this,t)),
+(t=fu(this,t.get(e)||(t.set(e,t=(function(n){for(var o,s,r=1,a="",i="",c=[0],f=function(h){r===1&&(h||(a=a.replace(/^\s*\n\s*|\s*\n\s*$/g,"")))?c.push(0,h,a):r===3&&(h||a)?(c.push(3,h,a),r=2):r===2&&a===
+"..."&&h?c.push(4,h,0):r===2&&a&&!h?c.push(5,0,!0,a):r>=5&&((a||!h&&r===5)&&(c.push(r,0,a,s),r=6),h&&(c.push(r,h,0,s),r=6)),a=""},d=0;d<n.length;d++){d&&(r===1&&f(),f(d));for(var m=0;m<n[d].length;m++)
 o=n[d][m],r===1?o==="<"?(f(),c=[c],r=3):a+=o:r===4?a==="--"&&o===">"?(r=1,a=""):a=o+a[0]:i?o===i?i="":a+=o:o==='"'||o==="'"?i=o:o===">"?(f(),r=1):r&&(o==="="?(r=5,s=a,a=""):o==="/"&&(r<5||n[d][m+1]===
 ">")?(f(),r===3&&(c=c[0]),r=c,(c=c[0]).push(2,0,r),r=0):o===" "||o==="	"||o===`
-`||o==="\r"?(f(),r=2):a+=o),r===3&&a==="!--"&&(r=4,c=c[0])}return f(),c})(e)),t),arguments,[])).length>1?t:t[0]}var l=au.bind(Pc);var Uh={overview:"M1.5 8.5h3l2-5.5 3 10 2-4.5h3",pages:"M2 3h12v10H2zM2 6h12M4.25 4.5h.01",queues:"M2.5 4h11M2.5 8h8M2.5 12h5",jobs:"M2.5 3.5h11v9h-11zM5.5 8l2 2 3-4",names:"M2.5 2.5h5l6 6-5 5-6-6zM5.\
+`||o==="\r"?(f(),r=2):a+=o),r===3&&a==="!--"&&(r=4,c=c[0])}return f(),c})(e)),t),arguments,[])).length>1?t:t[0]}var l=du.bind(Lc);var eh={overview:"M1.5 8.5h3l2-5.5 3 10 2-4.5h3",pages:"M2 3h12v10H2zM2 6h12M4.25 4.5h.01",queues:"M2.5 4h11M2.5 8h8M2.5 12h5",jobs:"M2.5 3.5h11v9h-11zM5.5 8l2 2 3-4",names:"M2.5 2.5h5l6 6-5 5-6-6zM5.\
 5 5.5h.01",batches:"M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",schedules:"M8 2a6 6 0 100 12A6 6 0 008 2zM8 5v3l2 1.5",locks:"M3.5 7h9v6.5h-9zM5.5 7V5a2.5 2.5 0 015 0v2M8 9.75v1",workers:"M4 4h8v8H4zM\
 6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5",channels:"M8 8h.01M5.5 5.5a3.5 3.5 0 000 5M10.5 5.5a3.5 3.5 0 010 5M3.4 3.4a6.5 6.5 0 000 9.2M12.6 3.4a6.5 6.5 0 01\
 0 9.2",cluster:"M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11zM5 4.75h.01M5 11.25h.01",good:"M8 2a6 6 0 100 12A6 6 0 008 2zM5.5 8.2l1.8 1.8 3.2-3.8",warn:"M8 2.2l6.3 11H1.7zM8 6.5v3M8 11.4h.01",bad:"M8 2a6 6 \
 0 100 12A6 6 0 008 2zM8 5v3.5M8 10.8h.01",calm:"M8 2a6 6 0 100 12A6 6 0 008 2zM8 7.5V11M8 5.2h.01",close:"M4.5 4.5l7 7M11.5 4.5l-7 7",delete:"M3 4.5h10M6.5 4.5v-2h3v2M4.5 4.5l.5 9h6l.5-9",theme:"M8 2a\
-6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function zt({name:e}){return l`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${Uh[e]} /></svg>`}var Wr=()=>{},iu=()=>{};function Hn(e){iu({content:e})}function ao(e){Wr(e)}function cu(){let[e,t]=B(void 0),[n,o]=B(void 0),s=pe(null);[Wr,iu]=[t,o],It(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
+6 6 0 100 12A6 6 0 008 2zM8 2v12M8 6l3-3M8 9.5l5-5M8 13l5.8-5.8"};function zt({name:e}){return l`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d=${eh[e]} /></svg>`}var Br=()=>{},pu=()=>{};function Vn(e){pu({content:e})}function io(e){Br(e)}function mu(){let[e,t]=j(void 0),[n,o]=j(void 0),s=ue(null);[Br,pu]=[t,o],It(()=>{let i=e&&!e.bad?setTimeout(t,8e3,void 0):0;
 return()=>clearTimeout(i)},[e]);let r=()=>s.current?.close();return xe(()=>(n&&s.current?.showModal(),addEventListener("hashchange",r),()=>removeEventListener("hashchange",r)),[n]),l`<dialog ref=${s} aria-labelledby="question" onClose=${()=>s.
 current?.open||o(void 0)}>${n?.content(r)}</dialog>
 		<div class="messages" role="status">
@@ -117,17 +117,17 @@ current?.open||o(void 0)}>${n?.content(r)}</dialog>
 					<${zt} name="close" />
 				</button>
 			</div>`}
-		</div>`}function tt({verb:e,of:t,act:n,ask:o,style:s,children:r}){let[a,i]=B(!1);if(!Xe())return null;async function c(){if(!a){i(!0);try{Wr(await n())}catch(d){Wr({text:Oe(ot(d).message),bad:!0})}i(
-!1),ro()}}let f=d=>l`<h2 id="question">${o?.[0]}</h2>
+		</div>`}function Je({verb:e,of:t,act:n,ask:o,style:s,children:r}){let[a,i]=j(!1);if(!We())return null;async function c(){if(!a){i(!0);try{Br(await n())}catch(d){Br({text:Me(rt(d).message),bad:!0})}i(
+!1),lo()}}let f=d=>l`<h2 id="question">${o?.[0]}</h2>
 		<p>${o?.[1]}</p>
 		<div class="actions">
 			<button onClick=${d}>${o?.[2]??"Keep it"}</button>
 			<button class=${s==="primary"?s:"danger"} onClick=${()=>(d(),c())}>${e}</button>
 		</div>`;return l`<button class=${s} aria-label=${t&&`${e} ${t}`} title=${r?e:void 0}
-			aria-disabled=${a} onClick=${o?()=>Hn(f):c}>
+			aria-disabled=${a} onClick=${o?()=>Vn(f):c}>
 		${r??e}
-	</button>`}function Ks({kind:e,name:t,paused:n,style:o}){return l`<${tt} verb=${n?"Resume":"Pause"} of=${t} act=${async()=>(await we("POST",ie(e,t,n?"resume":"pause")),{text:n?`Resumed ${t}.`:`Paused\
- ${t}. What runs now will finish.`})} style=${o} />`}function ge({title:e,above:t,badge:n,children:o}){return It(()=>{document.title=`${e} \xB7 ${Je.application?.name??"pogod"}`},[e]),l`<header class="heading">
+	</button>`}function Ys({kind:e,name:t,paused:n,style:o}){return l`<${Je} verb=${n?"Resume":"Pause"} of=${t} act=${async()=>(await $e("POST",oe(e,t,n?"resume":"pause")),{text:n?`Resumed ${t}.`:`Paused\
+ ${t}. What runs now will finish.`})} style=${o} />`}function be({title:e,above:t,badge:n,children:o}){return It(()=>{document.title=`${e} \xB7 ${Ye.application?.name??"pogod"}`},[e]),l`<header class="heading">
 		<div class="title">
 			${t&&l`<a class="above" href=${t[1]}>${t[0]}</a>`}
 			<div><h1><bdi>${e}</bdi></h1>${n}</div>
@@ -135,36 +135,36 @@ current?.open||o(void 0)}>${n?.content(r)}</dialog>
 		<div class="actions">${o}</div>
 	</header>`}function L({title:e,aside:t,children:n}){return l`<section class="card">
 		${e&&l`<header><h2>${e}</h2><div class="aside">${t}</div></header>`} ${n}
-	</section>`}function Pe({label:e,value:t,note:n,href:o,tone:s}){return l`<${o?"a":"div"} class="figure" href=${o}>
+	</section>`}function Ne({label:e,value:t,note:n,href:o,tone:s}){return l`<${o?"a":"div"} class="figure" href=${o}>
 		<span class="label">${e}</span>
 		<span class="value ${s??""}">${t}</span>
 		<span class="note">${n}</span>
-	<//>`}function ue({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function oe({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function Q({
-tone:e,children:t}){return l`<div class="callout ${e}"><${zt} name=${e} /><div>${t}</div></div>`}function ne({of:e}){return e.problem?l`<${Q} tone="bad">${Oe(e.problem.message)}<//>`:l`<div class="loading"></div>`}
-function fe({at:e}){return e?l`<time datetime=${e} title=${Se(E(e))}>${Bn(e)}</time>`:ce}function ut({name:e}){let t=/^[\w\\]+$/.test(e)?e.lastIndexOf("\\")+1:0;return l`<bdi><span class="namespace">${e.
-slice(0,t)}</span>${e.slice(t)}</bdi>`}function uu({tags:e}){return e.map(t=>l`<a class="tag" href=${A("jobs",{tag:t})}>${t}</a>`)}function jn({n:e,href:t,label:n,tone:o}){return e===0?l`<span class="faint">0</span>`:
+	<//>`}function fe({tone:e="calm",children:t}){return l`<span class="badge ${e}">${t}</span>`}function se({title:e,children:t}){return l`<div class="empty"><strong>${e}</strong><p>${t}</p></div>`}function U({
+tone:e,children:t}){return l`<div class="callout ${e}"><${zt} name=${e} /><div>${t}</div></div>`}function ne({of:e}){return e.problem?l`<${U} tone="bad">${Me(e.problem.message)}<//>`:l`<div class="loading"></div>`}
+function ie({at:e}){return e?l`<time datetime=${e} title=${Se(N(e))}>${zn(e)}</time>`:de}function ot({name:e}){let t=/^[\w\\]+$/.test(e)?e.lastIndexOf("\\")+1:0;return l`<bdi><span class="namespace">${e.
+slice(0,t)}</span>${e.slice(t)}</bdi>`}function $u({tags:e}){return e.map(t=>l`<a class="tag" href=${E("jobs",{tag:t})}>${t}</a>`)}function bn({n:e,href:t,label:n,tone:o}){return e===0?l`<span class="faint">0</span>`:
 l`<a class="count ${o??""}" href=${t} aria-label="${M(e)} ${n}">${M(e)}</a>`}function Zt({rows:e}){let t=e.filter(([,n])=>n||n===0);return l`<dl class="facts">${t.map(([n,o])=>l`<dt>${n}</dt><dd>${o}</dd>`)}</dl>`}
-function Eo({label:e,children:t}){return l`<pre tabindex="0" role="group" aria-label=${e}>${t}</pre>`}function En({label:e,options:t,param:n,value:o}){return l`<div class="choice" role="group" aria-label=${e}>
+function No({label:e,children:t}){return l`<pre tabindex="0" role="group" aria-label=${e}>${t}</pre>`}function An({label:e,options:t,param:n,value:o}){return l`<div class="choice" role="group" aria-label=${e}>
 		${t.map(([s,r])=>l`
-			<a href=${_e({[n]:s,from:""})} aria-current=${s===o}>${r}</a>
+			<a href=${ye({[n]:s,from:""})} aria-current=${s===o}>${r}</a>
 		`)}
-	</div>`}function St({label:e,param:t="match",page:n="from",value:o=""}){let[s,r]=B(o),a=pe(0);It(()=>r(c=>c.trim()===o?c:o),[o]),xe(()=>()=>clearTimeout(a.current),[]);function i({currentTarget:{value:c}}){
-r(c),clearTimeout(a.current);let f=Object.fromEntries([n].flat().map(d=>[d,""]));a.current=setTimeout(()=>Co(_e({[t]:c.trim(),...f})),150)}return l`<input type="search" aria-label=${e} placeholder=${e} value=${s} onInput=${i} />`}
-function us(e,t=""){return e.toLowerCase().includes(t.toLowerCase())}function Ro(e){try{return e(localStorage)??null}catch{return null}}var Ta=new URL("icon.svg",import.meta.url).href,Jh=new Map([["pages","pages"],["schedules","schedules"],["locks","locks"],["channels","websockets"]]);function fu({entry:e,overview:t,away:n,onSignOut:o}){
-let s=pe(null);xe(()=>{let m=s.current?.querySelector("[aria-current]");s.current?.scrollTo((m?.offsetLeft??0)-100,0)},[e,!t]);let r=t?.troubled_tasks?.total??0,a=[["","Overview"],["pages","Pages",t?.
+	</div>`}function St({label:e,param:t="match",page:n="from",value:o=""}){let[s,r]=j(o),a=ue(0);It(()=>r(c=>c.trim()===o?c:o),[o]),xe(()=>()=>clearTimeout(a.current),[]);function i({currentTarget:{value:c}}){
+r(c),clearTimeout(a.current);let f=Object.fromEntries([n].flat().map(d=>[d,""]));a.current=setTimeout(()=>Po(ye({[t]:c.trim(),...f})),150)}return l`<input type="search" aria-label=${e} placeholder=${e} value=${s} onInput=${i} />`}
+function fs(e,t=""){return e.toLowerCase().includes(t.toLowerCase())}function Eo(e){try{return e(localStorage)??null}catch{return null}}var Pa=new URL("icon.svg",import.meta.url).href,th=new Map([["pages","pages"],["schedules","schedules"],["locks","locks"],["channels","websockets"]]);function hu({entry:e,overview:t,away:n,onSignOut:o}){
+let s=ue(null);xe(()=>{let m=s.current?.querySelector("[aria-current]");s.current?.scrollTo((m?.offsetLeft??0)-100,0)},[e,!t]);let r=t?.troubled_tasks?.total??0,a=[["","Overview"],["pages","Pages",t?.
 pages.failing,"failed lately"],["queues","Queues"],["jobs","Jobs",t?.jobs.failed,"failed"],["names","Job classes"],["batches","Batches"],["schedules","Schedules",t&&t.schedules.failing_total+r,"failin\
-g"],["locks","Locks"],["workers","Workers"],["channels","Channels"],["cluster","Cluster",t?.nodes.down.length,"down"]],{application:i}=Je,c=a.filter(([m,,$])=>m===e||$||Gh(m,t)),f=Je.name==="anyone"?t?.
-node.mode:Je.name,d=()=>Zc().then(o,o);return l`<nav class="navigation" aria-label="Views">
-		<a class="brand" href=${A("")}>
-			<img src=${Ta} alt="" width="24" height="24" />
+g"],["locks","Locks"],["workers","Workers"],["channels","Channels"],["cluster","Cluster",t?.nodes.down.length,"down"]],{application:i}=Ye,c=a.filter(([m,,h])=>m===e||h||nh(m,t)),f=Ye.name==="anyone"?t?.
+node.mode:Ye.name,d=()=>ou().then(o,o);return l`<nav class="navigation" aria-label="Views">
+		<a class="brand" href=${E("")}>
+			<img src=${Pa} alt="" width="24" height="24" />
 			<span>${i?.name??"pogod"}</span>
 		</a>
 		<ul ref=${s}>
-			${c.map(([m,$,h,_])=>l`<li>
-				<a href=${A(m)} aria-current=${m===e?"page":void 0}>
+			${c.map(([m,h,$,w])=>l`<li>
+				<a href=${E(m)} aria-current=${m===e?"page":void 0}>
 					<${zt} name=${m||"overview"} />
-					${$}
-					${!!h&&l`<span class="wrong">${Wn(h)}<span class="unseen"> ${_}</span></span>`}
+					${h}
+					${!!$&&l`<span class="wrong">${jn($)}<span class="unseen"> ${w}</span></span>`}
 				</a>
 			</li>`)}
 		</ul>
@@ -173,22 +173,22 @@ node.mode:Je.name,d=()=>Zc().then(o,o);return l`<nav class="navigation" aria-lab
 				${t&&l`<p class="live ${n?"bad":"good"}" title="pogod ${t.node.version}">
 					${t.node.name}
 				</p>`}
-				<p>${f}${Je.role==="read"&&" \xB7 read only"}</p>
+				<p>${f}${Ye.role==="read"&&" \xB7 read only"}</p>
 				${i&&/^https?:/.test(i.url)&&l`
 					<p><a href=${i.url}>To the application</a></p>
 				`}
 			</div>
-			${Je.session&&l`<button class="link" onClick=${d}>Sign out</button>`}
-			<${Qh} />
+			${Ye.session&&l`<button class="link" onClick=${d}>Sign out</button>`}
+			<${oh} />
 		</div>
-	</nav>`}function Gh(e,t){if(e==="batches")return!!Je.batches;let n=Jh.get(e);return!n||!!t?.uses[n]}var Sa="pogod theme",Oa=matchMedia("(prefers-color-scheme: dark)");function du(e){document.documentElement.
-dataset.theme=e??(Oa.matches?"dark":"light"),dispatchEvent(new Event("theme"))}var pu=()=>du(Ro(e=>e.getItem(Sa)));Oa.addEventListener("change",pu);pu();function Qh(){let[,e]=B(""),t=document.documentElement.
-dataset.theme==="dark"?"light":"dark";function n(){let o=t==="dark"===Oa.matches;Ro(s=>o?s.removeItem(Sa):s.setItem(Sa,t)),du(t),e(t)}return l`<button class="plain" aria-label="Use ${t} colours" title="Use ${t} colours" onClick=${n}>
+	</nav>`}function nh(e,t){if(e==="batches")return!!Ye.batches;let n=th.get(e);return!n||!!t?.uses[n]}var Ma="pogod theme",Ca=matchMedia("(prefers-color-scheme: dark)");function gu(e){document.documentElement.
+dataset.theme=e??(Ca.matches?"dark":"light"),dispatchEvent(new Event("theme"))}var bu=()=>gu(Eo(e=>e.getItem(Ma)));Ca.addEventListener("change",bu);bu();function oh(){let[,e]=j(""),t=document.documentElement.
+dataset.theme==="dark"?"light":"dark";function n(){let o=t==="dark"===Ca.matches;Eo(s=>o?s.removeItem(Ma):s.setItem(Ma,t)),gu(t),e(t)}return l`<button class="plain" aria-label="Use ${t} colours" title="Use ${t} colours" onClick=${n}>
 		<${zt} name="theme" />
-	</button>`}function ye({label:e,columns:t,rows:n,id:o,order:s}){let r=t.filter(m=>m!==!1),a=pe(null),i=pe(new Map),c=m=>i.current.get(o(m))??i.current.size,f=cs(a.current)?[...n].sort((m,$)=>c(m)-c($)):n;i.current=
-new Map(f.map((m,$)=>[o(m),$]));let d=r.map(m=>l`
+	</button>`}function _e({label:e,columns:t,rows:n,id:o,order:s}){let r=t.filter(m=>m!==!1),a=ue(null),i=ue(new Map),c=m=>i.current.get(o(m))??i.current.size,f=us(a.current)?[...n].sort((m,h)=>c(m)-c(h)):n;i.current=
+new Map(f.map((m,h)=>[o(m),h]));let d=r.map(m=>l`
 		<th scope="col" class=${m.style} aria-sort=${m.order&&m.order===s?"descending":void 0}>
-			${m.order?l`<a href=${_e({order:m.order})}>${m.title}</a>`:l`<span>${m.title}</span>`}
+			${m.order?l`<a href=${ye({order:m.order})}>${m.title}</a>`:l`<span>${m.title}</span>`}
 		</th>
 	`);return l`<table aria-label=${e}>
 		<thead>
@@ -196,107 +196,107 @@ new Map(f.map((m,$)=>[o(m),$]));let d=r.map(m=>l`
 		</thead>
 		<tbody ref=${a}>
 			${f.map(m=>l`<tr key=${o(m)}>
-				${r.map($=>l`<td class=${$.style}>${$.cell(m)}</td>`)}
+				${r.map(h=>l`<td class=${h.style}>${h.cell(m)}</td>`)}
 			</tr>`)}
 		</tbody>
-	</table>`}var at=50;function Pt(e){return/^\d{1,9}$/.test(e.from??"")?Number(e.from):0}function Et({from:e,total:t,param:n="from",size:o=at}){if(t<=o&&e===0)return null;let s=Math.min(e+o,t);return l`<footer>
+	</table>`}var it=50;function Ct(e){return/^\d{1,9}$/.test(e.from??"")?Number(e.from):0}function Nt({from:e,total:t,param:n="from",size:o=it}){if(t<=o&&e===0)return null;let s=Math.min(e+o,t);return l`<footer>
 		<span>${M(Math.min(e+1,s))} to ${M(s)} of ${M(t)}</span>
 		<div class="actions">
 			${e>0&&l`
-				<a class="button" href=${_e({[n]:Math.max(e-o,0)||""})}>Previous</a>
+				<a class="button" href=${ye({[n]:Math.max(e-o,0)||""})}>Previous</a>
 			`}
-			${s<t&&l`<a class="button" href=${_e({[n]:s})}>Next</a>`}
+			${s<t&&l`<a class="button" href=${ye({[n]:s})}>Next</a>`}
 		</div>
-	</footer>`}function mu({cancelled_at:e,finished_at:t,pending:n,failed:o}){return e?["Cancelled","warn"]:o>0&&n<=o?["Failed","bad"]:t?["Finished","good"]:["Running","accent"]}function Kh({batch:{id:e,name:t,cancelled_at:n,
-finished_at:o}}){let s=async()=>(await we("POST",ie("batches",e,"cancel")),{text:"Cancelled the batch."}),r=[`Cancel the batch ${t||e}?`,"Its jobs still start, and can see that it is cancelled."];return!n&&
+	</footer>`}function _u({cancelled_at:e,finished_at:t,pending:n,failed:o}){return e?["Cancelled","warn"]:o>0&&n<=o?["Failed","bad"]:t?["Finished","good"]:["Running","accent"]}function sh({batch:{id:e,name:t,cancelled_at:n,
+finished_at:o}}){let s=async()=>(await $e("POST",oe("batches",e,"cancel")),{text:"Cancelled the batch."}),r=[`Cancel the batch ${t||e}?`,"Its jobs still start, and can see that it is cancelled."];return!n&&
 !o&&l`
-		<${tt} verb="Cancel" of="the batch ${t||e}" style="small" act=${s} ask=${r} />
-	`}function hu({params:e}){let t=j(Je.batches?ae("batches",{match:e.match,cursor:e.from}):"",Te),{batches:n,next_cursor:o}=t.data??{},s=[{title:"Batch",cell:a=>l`<div class="with-badge">
-				<a class="row" href=${A("jobs",{tag:a.tag})}>${a.name||a.id}</a>
-				<${ue} tone=${mu(a)[1]}>${mu(a)[0]}<//>
+		<${Je} verb="Cancel" of="the batch ${t||e}" style="small" act=${s} ask=${r} />
+	`}function wu({params:e}){let t=B(Ye.batches?le("batches",{match:e.match,cursor:e.from}):"",Te),{batches:n,next_cursor:o}=t.data??{},s=[{title:"Batch",cell:a=>l`<div class="with-badge">
+				<a class="row" href=${E("jobs",{tag:a.tag})}>${a.name||a.id}</a>
+				<${fe} tone=${_u(a)[1]}>${_u(a)[0]}<//>
 			</div>`},{title:"Progress",style:"w11 medium",cell:a=>l`<progress aria-label="Progress" max="100" value=${a.progress}></progress>`},{title:"Completed",style:"number w8",cell:a=>`${M(a.total-a.pending)}\
- of ${M(a.total)}`},{title:"Failed",style:"number w5",cell:a=>l`<${jn} n=${a.failed} tone="bad" label="failed"
-				href=${A("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${fe} at=${a.created_at} />`},Xe()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${Kh} batch=${a} />`}];
-if(!Je.batches)return l`<${ge} title="Batches" />
+ of ${M(a.total)}`},{title:"Failed",style:"number w5",cell:a=>l`<${bn} n=${a.failed} tone="bad" label="failed"
+				href=${E("jobs",{state:"failed",tag:a.tag})} />`},{title:"Created",style:"number w8 small muted",cell:a=>l`<${ie} at=${a.created_at} />`},We()&&{title:"Actions",style:"buttons w7 small",cell:a=>l`<${sh} batch=${a} />`}];
+if(!Ye.batches)return l`<${be} title="Batches" />
 			<${L}>
-				<${oe} title="Batches belong to Laravel">
+				<${se} title="Batches belong to Laravel">
 					They show at <code>/pogod</code> of an application that has the table <code>job_batches</code>.
 				<//>
-			<//>`;let r=e.match?"No batch has such a name":"No batches yet";return l`<${ge} title="Batches"><${St} label="Find a batch" value=${e.match} /><//>
+			<//>`;let r=e.match?"No batch has such a name":"No batches yet";return l`<${be} title="Batches"><${St} label="Find a batch" value=${e.match} /><//>
 		<${L}>
 			${!n&&l`<${ne} of=${t} />`}
-			${n?.length===0&&l`<${oe} title=${r}>
+			${n?.length===0&&l`<${se} title=${r}>
 				Dispatch one with <code>Bus::batch()</code>, and watch its progress here.
 			<//>`}
 			${!!n?.length&&l`
-				<${ye} label="Batches" columns=${s} rows=${n}
+				<${_e} label="Batches" columns=${s} rows=${n}
 					id=${a=>a.id} />
 			`}
 			${(o||e.from)&&l`<footer>
 				<span></span>
 				<div class="actions">
-					${e.from&&l`<a class="button" href=${_e({from:""})}>Newest</a>`}
-					${o&&l`<a class="button" href=${_e({from:o})}>Older</a>`}
+					${e.from&&l`<a class="button" href=${ye({from:""})}>Newest</a>`}
+					${o&&l`<a class="button" href=${ye({from:o})}>Older</a>`}
 				</div>
 			</footer>`}
-		<//>`}var zn=e=>e.name||e.id;function fs(){let{data:e}=j("nodes",lt*4);return t=>e?.nodes.find(n=>n.id===t)?.name||t}function $u(){let e=j("nodes",$e),t=e.data?.nodes;return l`<${ge} title="Cluster" />
+		<//>`}var Un=e=>e.name||e.id;function ds(){let{data:e}=B("nodes",Ue*4);return t=>e?.nodes.find(n=>n.id===t)?.name||t}function yu(){let e=B("nodes",ge),t=e.data?.nodes;return l`<${be} title="Cluster" />
 		${t?l`
-			<${Yh} nodes=${t} />
-			<div class="nodes">${t.map(n=>l`<${Xh} key=${n.id} node=${n} />`)}</div>
-		`:l`<${ne} of=${e} />`}`}function Yh({nodes:e}){let t=e.filter(a=>a.voter),n=e.filter(a=>!a.up).map(zn),o=t.filter(a=>a.up).length-(Math.floor(t.length/2)+1);if(e.length===1)return l`<${Q} tone="calm">
+			<${rh} nodes=${t} />
+			<div class="nodes">${t.map(n=>l`<${ah} key=${n.id} node=${n} />`)}</div>
+		`:l`<${ne} of=${e} />`}`}function rh({nodes:e}){let t=e.filter(a=>a.voter),n=e.filter(a=>!a.up).map(Un),o=t.filter(a=>a.up).length-(Math.floor(t.length/2)+1);if(e.length===1)return l`<${U} tone="calm">
 			<b>One node.</b> With three, any one may fail. <code>pogod cluster init</code> is the first step.
-		<//>`;let s=n.length?`${n.join(", ")} ${n.length>1?"are":"is"} down.`:`All ${e.length} nodes are up.`;if(o<0||!e.some(a=>a.leader))return l`<${Q} tone="bad">
+		<//>`;let s=n.length?`${n.join(", ")} ${n.length>1?"are":"is"} down.`:`All ${e.length} nodes are up.`;if(o<0||!e.some(a=>a.leader))return l`<${U} tone="bad">
 			<b>${s}</b> There is no leader, and nothing can change until most voting nodes reach each other.
-		<//>`;let r=o?`${H(o,n.length?"more voting node":"voting node")} may fail.`:"It stops if a further voting node fails.";return l`<${Q} tone=${n.length?"warn":"good"}>
+		<//>`;let r=o?`${W(o,n.length?"more voting node":"voting node")} may fail.`:"It stops if a further voting node fails.";return l`<${U} tone=${n.length?"warn":"good"}>
 		<b>${s}</b> ${n.length>0&&"The cluster goes on. "}${r}
-	<//>`}var Ma=(e,t)=>l`<span class=${e?"bad":""}>${t}</span>`;function Zh(e){return e===null?ce:Ma(Math.abs(e)>=1e3,Math.abs(e)<1?"in step":`${re(Math.abs(e)/1e3)} ${e>0?"ahead":"behind"}`)}function Xh({
-node:e}){let{report:t,up:n}=e,o=e.leader?"Leader":e.voter?"Follower":"No vote",s=l`<${ue} tone=${n?e.leader?"accent":"calm":"bad"}>${n?o:"Down"}<//>`,r=t?.storage,a=[["Last heard",!n&&l`<${fe} at=${e.
-last_heard_at} />`],["Behind by",e.lag?H(e.lag,"change"):"nothing"],["Clock",n&&Zh(e.clock_offset_ms)],["Round trip",n&&!e.self&&re(e.round_trip_ms/1e3)],["Free disk",r&&Ma(r.low_space,Yt(r.disk_free_bytes))],
-["Data and log",r&&`${Yt(r.file_bytes)} and ${Yt(r.log_bytes)}`],["A write takes",r&&Ma(r.slow,r.sync_median_ms?re(r.sync_median_ms/1e3):ce)],["WebSockets",t?.hub&&M(t.hub.connections)],["Up for",t&&rt(
-t.started_at)],["Version",t?.version],["Address",e.address],["Id",l`<code>${e.id}</code>`]];return l`<${L} title=${l`${zn(e)} ${s}`} aside=${e.self&&"shows this page"}>
-		${t?.notes.map(i=>l`<${Q} tone="warn">${Oe(i)}<//>`)}
-		${n&&e.error&&l`<${Q} tone="warn">${Oe(e.error)}<//>`}
+	<//>`}var Na=(e,t)=>l`<span class=${e?"bad":""}>${t}</span>`;function lh(e){return e===null?de:Na(Math.abs(e)>=1e3,Math.abs(e)<1?"in step":`${ae(Math.abs(e)/1e3)} ${e>0?"ahead":"behind"}`)}function ah({
+node:e}){let{report:t,up:n}=e,o=e.leader?"Leader":e.voter?"Follower":"No vote",s=l`<${fe} tone=${n?e.leader?"accent":"calm":"bad"}>${n?o:"Down"}<//>`,r=t?.storage,a=[["Last heard",!n&&l`<${ie} at=${e.
+last_heard_at} />`],["Behind by",e.lag?W(e.lag,"change"):"nothing"],["Clock",n&&lh(e.clock_offset_ms)],["Round trip",n&&!e.self&&ae(e.round_trip_ms/1e3)],["Free disk",r&&Na(r.low_space,Yt(r.disk_free_bytes))],
+["Data and log",r&&`${Yt(r.file_bytes)} and ${Yt(r.log_bytes)}`],["A write takes",r&&Na(r.slow,r.sync_median_ms?ae(r.sync_median_ms/1e3):de)],["WebSockets",t?.hub&&M(t.hub.connections)],["Up for",t&&at(
+t.started_at)],["Version",t?.version],["Address",e.address],["Id",l`<code>${e.id}</code>`]];return l`<${L} title=${l`${Un(e)} ${s}`} aside=${e.self&&"shows this page"}>
+		${t?.notes.map(i=>l`<${U} tone="warn">${Me(i)}<//>`)}
+		${n&&e.error&&l`<${U} tone="warn">${Me(e.error)}<//>`}
 		<${Zt} rows=${a} />
-	<//>`}function e$({effect:e,key:t,app:n,subject:o,node:s}){let r=[`node ${zn(s)}`,`app ${n}`,o].filter(Boolean).join(" \xB7 ");return l`<p class="remark">${Oe(e)} ${t&&l`Raise <code>${t}</code>.`}</p>
-		<p class="muted"><bdi>${r}</bdi></p>`}var t$=[{title:"What happened",cell:e$},{title:"Times",style:"number w6",cell:e=>M(e.count)},{title:"Last",style:"w7 small",cell:e=>l`<${fe} at=${e.last_at} />`}];
-function gu(){let{data:e}=j("nodes",Te),t=(e?.nodes??[]).flatMap(n=>(n.report?.hub?.limits??[]).map(o=>({...o,node:n}))).sort((n,o)=>Date.parse(o.last_at)-Date.parse(n.last_at));return t.length>0&&l`<${L} title="Limits reached" aside="since each node started">
-		<${ye} label="Limits reached" columns=${t$} rows=${t}
+	<//>`}function ih({effect:e,key:t,app:n,subject:o,node:s}){let r=[`node ${Un(s)}`,`app ${n}`,o].filter(Boolean).join(" \xB7 ");return l`<p class="remark">${Me(e)} ${t&&l`Raise <code>${t}</code>.`}</p>
+		<p class="muted"><bdi>${r}</bdi></p>`}var ch=[{title:"What happened",cell:ih},{title:"Times",style:"number w6",cell:e=>M(e.count)},{title:"Last",style:"w7 small",cell:e=>l`<${ie} at=${e.last_at} />`}];
+function vu(){let{data:e}=B("nodes",Te),t=(e?.nodes??[]).flatMap(n=>(n.report?.hub?.limits??[]).map(o=>({...o,node:n}))).sort((n,o)=>Date.parse(o.last_at)-Date.parse(n.last_at));return t.length>0&&l`<${L} title="Limits reached" aside="since each node started">
+		<${_e} label="Limits reached" columns=${ch} rows=${t}
 			id=${n=>`${n.node.id} ${n.name}`} />
-	<//>`}var n$=[{title:"Channel",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Kind",style:"w7 small muted",cell:({kind:e})=>e},{title:"Users",style:"number w6 small",cell:({users:e})=>e===null?l`<span class="faint">${ce}</span>`:
-M(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>M(e)}];function bu({params:e}){let t=j("apps",Te),n=t.data?.apps??[],o=n.find(({id:d})=>d===e.app)??n.at(0),s=j(o?ae(ie("apps",o.id,
+	<//>`}var uh=[{title:"Channel",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Kind",style:"w7 small muted",cell:({kind:e})=>e},{title:"Users",style:"number w6 small",cell:({users:e})=>e===null?l`<span class="faint">${de}</span>`:
+M(e)},{title:"Subscribers",style:"number w7",cell:({subscribers:e})=>M(e)}];function ku({params:e}){let t=B("apps",Te),n=t.data?.apps??[],o=n.find(({id:d})=>d===e.app)??n.at(0),s=B(o?le(oe("apps",o.id,
 "channels"),{match:e.match,limit:100}):"",Te),{channels:r,total:a=0,unanswered:i=[]}=s.data??{},c=e.match?"No channel has such a name":"No channel has a subscriber",f=o&&l`
-		<${L} title=${o.id} aside="${H(o.connections,"connection")} · ${H(o.channels,"channel")}">
+		<${L} title=${o.id} aside="${W(o.connections,"connection")} · ${W(o.channels,"channel")}">
 			${!r&&l`<${ne} of=${s} />`}
-			${r?.length===0&&l`<${oe} title=${c}>
+			${r?.length===0&&l`<${se} title=${c}>
 				A channel shows here while a browser is subscribed to it.
 			<//>`}
 			${!!r?.length&&l`
-				<${ye} label="Channels" columns=${n$} rows=${r}
+				<${_e} label="Channels" columns=${uh} rows=${r}
 					id=${d=>d.name} />
 				${a>r.length&&l`<footer>
 					The largest ${r.length} of ${M(a)}. Find others by their name.
 				</footer>`}
 			`}
 		<//>
-	`;return l`<${ge} title="Channels">
+	`;return l`<${be} title="Channels">
 			${o&&l`<${St} label="Find a channel" value=${e.match} />`}
 			${n.length>1&&l`
-				<${En} label="App" param="app" value=${o?.id} options=${n.map(({id:d})=>[d,d])} />
+				<${An} label="App" param="app" value=${o?.id} options=${n.map(({id:d})=>[d,d])} />
 			`}
 		<//>
 		${!t.data&&l`<${ne} of=${t} />`}
 		${t.data&&!o&&l`<${L}>
-			<${oe} title="No WebSocket app">
+			<${se} title="No WebSocket app">
 				Add a <code>[[websocket.app]]</code> to pogod.toml and restart the node.
 				Browsers can then connect with any Pusher client.
 			<//>
 		<//>`}
-		${i.length>0&&l`<${Q} tone="warn">
+		${i.length>0&&l`<${U} tone="warn">
 			The sockets of ${i.join(", ")} are not counted.
 		<//>`}
-		${o&&l`<${gu} />`}
-		${f}`}var _u=e=>wu(e,{lenient:!1}),Pa=e=>wu(e,{lenient:!0});function wu(e,{lenient:t}){if(!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(e))return;let n=new Ca(e,t);try{let o=n.value(0);return n.atEnd()?o:void 0}catch(o){
-if(o instanceof SyntaxError)return;throw o}}var o$=new TextDecoder("utf-8",{ignoreBOM:!0}),Ca=class{#t;#a;#e=0;#l=!1;constructor(t,n){this.#a=n,this.#t=new TextEncoder().encode(t)}atEnd(){return this.#l||
+		${o&&l`<${vu} />`}
+		${f}`}var xu=e=>Su(e,{lenient:!1}),Aa=e=>Su(e,{lenient:!0});function Su(e,{lenient:t}){if(!/^(?:[aOCE]:\d+:["{]|s:\d+:")/.test(e))return;let n=new Ea(e,t);try{let o=n.value(0);return n.atEnd()?o:void 0}catch(o){
+if(o instanceof SyntaxError)return;throw o}}var fh=new TextDecoder("utf-8",{ignoreBOM:!0}),Ea=class{#t;#a;#e=0;#l=!1;constructor(t,n){this.#a=n,this.#t=new TextEncoder().encode(t)}atEnd(){return this.#l||
 this.#e===this.#t.length}value(t){let n=this.#r(2);if(t>64)throw new SyntaxError("too deep");switch(n){case"N;":return{kind:"literal",text:"null"};case"b:":return{kind:"literal",text:String(this.#o(";")===
 "1")};case"i:":case"d:":return{kind:"literal",text:this.#o(";")};case"r:":case"R:":return{kind:"literal",text:`the same as value ${this.#o(";")}`};case"s:":return{kind:"string",text:this.#n('"','";')};case"\
 E:":return{kind:"literal",text:this.#n('"','";').replace(":","::")};case"a:":{let o=this.#i(t);return{kind:o.every(([s],r)=>s===String(r))?"list":"object",text:"",members:o}}case"O:":return{kind:"obje\
@@ -304,266 +304,274 @@ ct",text:this.#n('"','":'),members:this.#i(t)};case"C:":return{kind:"object",tex
 let n=this.#c();this.#s("{");let o=[],s="\u2026";try{for(;o.length<n;){if(s=this.#u(t+1),o.push([s,this.value(t+1)]),this.#l)return o;s="\u2026"}this.#s("}")}catch(r){if(!this.#a||!(r instanceof SyntaxError))
 throw r;this.#l=!0,o.push([s,{kind:"literal",text:"cut off"}])}return o}#u(t){let{text:n}=this.value(t);return n.startsWith("\0")?n.slice(n.lastIndexOf("\0")+1):n}#n(t,n){let o=this.#c();this.#s(t);let s=this.#r(
 o);return this.#s(n),s}#c(){let t=this.#o(":");if(!/^\d{1,9}$/.test(t))throw new SyntaxError("no length");return Number(t)}#o(t){let n=this.#r(this.#t.indexOf(t.charCodeAt(0),this.#e)-this.#e);return this.#e++,
-n}#s(t){if(this.#r(t.length)!==t)throw new SyntaxError(`no ${t}`)}#r(t){if(t<0||this.#e+t>this.#t.length)throw new SyntaxError("cut off");return o$.decode(this.#t.subarray(this.#e,this.#e+=t))}};var yu="passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number",s$=new RegExp(yu,
-"i"),r$=new RegExp(`(?:${yu})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),Hr="\u2022\u2022\u2022\u2022\u2022\u2022",Zs=e=>s$.test(e);function jr(e){
-let t=r$.exec(e);return t?e.slice(0,t.index+t[0].length)+Hr:e}function io(e){return vu(e)??_u(e)??{kind:"string",text:e}}function zr(e){return vu(`[${e}]`)?.members?.[0]?.[1]??{kind:"string",text:e}}var Xs=e=>/^\{"pogodEncrypted":"[^"]*"\}$/.
-test(e);function Br(e){return e.kind==="string"?io(e.text):e}function vu(e){if(!/^\s*[[{]/.test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?
-{kind:"literal",text:s?.source??String(o)}:{kind:Array.isArray(o)?"list":"object",text:"",members:Object.entries(o)}}try{return JSON.parse(e,t)}catch{return}}function Vn(e,t){return e?.members?.find(([
-n])=>n===t)?.[1]}var ku=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/;function xu({payload:e,attempts:t,max_attempts:n=0}){let o=ku.exec(e)?.[1];return n===Number(o)+1&&t<n?n-1:n}var Ea=e=>ku.test(e);function ds(e){
-if(!e.members)return jr(e.text.slice(0,400)).slice(0,200);let t=e.members.filter(([,n])=>n.text!=="null");return Su(t,0).slice(0,200)}function Su(e,t){return e.slice(0,8).map(([o,s])=>Zs(o)?`${o}: ${Hr}`:
-/^\d+$/.test(o)?Ys(Br(s),t):`${o}: ${Ys(Br(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function Ys(e,t=0){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return jr(e.text.slice(0,400)).slice(
-0,80);let[o,s]=[Vn(e,"class"),Vn(e,"id")];if(e.text.endsWith("\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${Ys(s,t)}`;if(e.text)return n(e.text);let r=t<2?Su(e.members,t+1):"\u2026";return e.kind===
-"list"?`[${r}]`:`{${r}}`}var l$=10*365*86400;function er({awaits:e,due_at:t,pushed_at:n}){return!!e&&e.kind!=="sleep"&&!!t&&E(t)-E(n)>=l$}function tr(e){return e.filter(t=>!t.ended_at||Xt(t)?!1:t.children?t.children.completed===
-t.children.total:t.kind!=="signal"||t.timed_out)}var a$=new Map([["step",/^(.*): try (\d+) of job \d+-\d+ failed$/s],["sleep",/^(.*): back-off (\d+) of job \d+-\d+$/s]]);function Xt({kind:e,name:t}){let n=a$.
-get(e)?.exec(t);return n?{step:n[1],number:Number(n[2])}:void 0}function Tu(e){let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${M(e.length-5)} more`),new Intl.ListFormat(
-"en-GB").format(n)}var bn=e=>e.ended_at??e.started_at??"";function Ou(e,t){let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>E(bn(s))-E(bn(r)))){let s=E(bn(o)),r=t.findIndex(
-a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}var Mu=/(?<!\/views|\/lang)\/(?:vendor|pogod-packages|share\/php|share\/pogod)\/|^phar:/,i$="var/cache/",c$=/^(?!phar:)(.*)(?<!\/views|\/lang)\/(?:vendor|pogod-packages|var\/cache)\//,Vr=e=>/^[A-Z]:\\/.
-test(e)?e.replaceAll("\\","/"):e;function Pu(e){let t=c=>c.map(({file:f})=>Vr(f)).filter(Boolean),n=e.flat().flatMap(u$),o=c=>n.some(f=>c.startsWith(f)),s=e.flatMap(c=>c.filter(({within:f},d)=>f||d===
-0)),r=t(s).filter(c=>!Mu.test(c)&&!o(c)),a=f$(t(e.flat()))??d$(r.filter(c=>c.includes("/"))),i=c=>a&&c.startsWith(`${a}/`)?c.slice(a.length+1):void 0;return{root:a,isOwn(c){let f=Vr(c),d=i(f);return d?
-!Mu.test(`/${d}`)&&!d.startsWith(i$)&&!o(f):r.includes(f)},shorten:c=>(i(Vr(c))??c).replace(/^.*\/share\/php\//,"")}}function u$({file:e,within:t}){let n=/^Pogod\\(?:Laravel\\|Symfony\\)?([\w\\]+)(?:->|::)/.
-exec(t)?.[1],o=`/src/${n?.replaceAll("\\","/")}.php`,s=Vr(e);return n&&s.endsWith(o)?[`${s.slice(0,-o.length)}/src/`]:[]}function f$(e){let t=new Map;for(let n of e){let o=c$.exec(n)?.[1];o&&t.set(o,(t.
-get(o)??0)+1)}return[...t].sort((n,o)=>o[1]-n[1])[0]?.[0]}function d$(e){let t=e.map(c=>/^.*\/releases\/[^/]+(?=\/)/.exec(c)?.[0]).find(Boolean);if(t)return t;let[n=[],...o]=e.map(c=>c.split("/").slice(
-0,-1)),s=n.findIndex((c,f)=>o.some(d=>d[f]!==c)),r=s<0?n:n.slice(0,s),a=r.findLastIndex((c,f)=>f>1&&Cu(c)),i=[n,...o].some(c=>Cu(c[r.length]));return(a<0||i?r:r.slice(0,a)).join("/")}var Cu=e=>e==="ap\
-p"||e==="src";var Na=String.raw`[\w\\\u0080-\uffff]+`,p$=/@anonymous[^\n]*?:\d+\$[\da-f]+/g,Ur="laravel-serializable-closure://",m$=String.raw`(?:/|[A-Z]:\\|phar://)(?=[^\n]*(?:\.php\b|\.phtml|/artisan:|/console:))[^\n]*`,
-Ru=new RegExp(String.raw`^(.*)(?: in |\n)(${m$}|${Ur}.*):(\d+)$`,"s"),h$=new RegExp(`^(${Na}(?:@anonymous)?)(?:: (.*))?$`,"s"),Nu=`
+n}#s(t){if(this.#r(t.length)!==t)throw new SyntaxError(`no ${t}`)}#r(t){if(t<0||this.#e+t>this.#t.length)throw new SyntaxError("cut off");return fh.decode(this.#t.subarray(this.#e,this.#e+=t))}};var Tu="passw(?:or)?d|passphrase|(?<![a-z])(?:pass|pwd|otp|pin|cv[cv])(?![a-z])|secret|token|credential|authorization|cookie|signature|(?:api|access|private)[-_ ]?key|card[-_ ]?number",dh=new RegExp(Tu,
+"i"),ph=new RegExp(`(?:${Tu})[\\w-]{0,32}\\\\*["']?\\s?[=:;]|\\bBearer (?=\\S{16})|://[^/:@\\s]{0,128}:(?=[^/@\\s]{1,256}@)`,"i"),jr="\u2022\u2022\u2022\u2022\u2022\u2022",Xs=e=>dh.test(e);function zr(e){
+let t=ph.exec(e);return t?e.slice(0,t.index+t[0].length)+jr:e}function co(e){return Ou(e)??xu(e)??{kind:"string",text:e}}function Vr(e){return Ou(`[${e}]`)?.members?.[0]?.[1]??{kind:"string",text:e}}var er=e=>/^\{"pogodEncrypted":"[^"]*"\}$/.
+test(e);function Hr(e){return e.kind==="string"?co(e.text):e}function Ou(e){if(!/^\s*[[{]/.test(e))return;function t(n,o,s){return typeof o=="string"?{kind:"string",text:o}:typeof o!="object"||o===null?
+{kind:"literal",text:s?.source??String(o)}:{kind:Array.isArray(o)?"list":"object",text:"",members:Object.entries(o)}}try{return JSON.parse(e,t)}catch{return}}function Jn(e,t){return e?.members?.find(([
+n])=>n===t)?.[1]}var Mu=/^\{"uuid":.{0,1000}?,"maxTries":(\d+),/;function Pu({payload:e,attempts:t,max_attempts:n=0}){let o=Mu.exec(e)?.[1];return n===Number(o)+1&&t<n?n-1:n}var Ra=e=>Mu.test(e);function ps(e){
+if(!e.members)return zr(e.text.slice(0,400)).slice(0,200);let t=e.members.filter(([,n])=>n.text!=="null");return Cu(t,0).slice(0,200)}function Cu(e,t){return e.slice(0,8).map(([o,s])=>Xs(o)?`${o}: ${jr}`:
+/^\d+$/.test(o)?Zs(Hr(s),t):`${o}: ${Zs(Hr(s),t)}`).join(", ")+(e.length>8?", \u2026":"")}function Zs(e,t=0){let n=a=>a.slice(a.lastIndexOf("\\")+1);if(!e.members)return zr(e.text.slice(0,400)).slice(
+0,80);let[o,s]=[Jn(e,"class"),Jn(e,"id")];if(e.text.endsWith("\\ModelIdentifier")&&o&&s)return`${n(o.text)} ${Zs(s,t)}`;if(e.text)return n(e.text);let r=t<2?Cu(e.members,t+1):"\u2026";return e.kind===
+"list"?`[${r}]`:`{${r}}`}var mh=10*365*86400;function tr({awaits:e,due_at:t,pushed_at:n}){return!!e&&e.kind!=="sleep"&&!!t&&N(t)-N(n)>=mh}function nr(e){return e.filter(t=>!t.ended_at||Xt(t)?!1:t.children?t.children.completed===
+t.children.total:t.kind!=="signal"||t.timed_out)}var $h=new Map([["step",/^(.*): try (\d+) of job \d+-\d+ failed$/s],["sleep",/^(.*): back-off (\d+) of job \d+-\d+$/s]]);function Xt({kind:e,name:t}){let n=$h.
+get(e)?.exec(t);return n?{step:n[1],number:Number(n[2])}:void 0}function Nu(e){let n=e.slice(0,5).map(({name:o})=>`\u201C${o}\u201D`);return e.length>5&&n.push(`${M(e.length-5)} more`),new Intl.ListFormat(
+"en-GB").format(n)}var _n=e=>e.ended_at??e.started_at??"";function Eu(e,t){let n=Array.from({length:t.length+1},()=>[]);for(let o of[...e].sort((s,r)=>N(_n(s))-N(_n(r)))){let s=N(_n(o)),r=t.findIndex(
+a=>o.ended_at?a>=s:a>s);n[r<0?t.length:r].push(o)}return n}var Au=/(?<!\/views|\/lang)\/(?:vendor|pogod-packages|share\/php|share\/pogod)\/|^phar:/,hh="var/cache/",gh=/^(?!phar:)(.*)(?<!\/views|\/lang)\/(?:vendor|pogod-packages|var\/cache)\//,Ur=e=>/^[A-Z]:\\/.
+test(e)?e.replaceAll("\\","/"):e;function Lu(e){let t=c=>c.map(({file:f})=>Ur(f)).filter(Boolean),n=e.flat().flatMap(bh),o=c=>n.some(f=>c.startsWith(f)),s=e.flatMap(c=>c.filter(({within:f},d)=>f||d===
+0)),r=t(s).filter(c=>!Au.test(c)&&!o(c)),a=_h(t(e.flat()))??wh(r.filter(c=>c.includes("/"))),i=c=>a&&c.startsWith(`${a}/`)?c.slice(a.length+1):void 0;return{root:a,isOwn(c){let f=Ur(c),d=i(f);return d?
+!Au.test(`/${d}`)&&!d.startsWith(hh)&&!o(f):r.includes(f)},shorten:c=>(i(Ur(c))??c).replace(/^.*\/share\/php\//,"")}}function bh({file:e,within:t}){let n=/^Pogod\\(?:Laravel\\|Symfony\\)?([\w\\]+)(?:->|::)/.
+exec(t)?.[1],o=`/src/${n?.replaceAll("\\","/")}.php`,s=Ur(e);return n&&s.endsWith(o)?[`${s.slice(0,-o.length)}/src/`]:[]}function _h(e){let t=new Map;for(let n of e){let o=gh.exec(n)?.[1];o&&t.set(o,(t.
+get(o)??0)+1)}return[...t].sort((n,o)=>o[1]-n[1])[0]?.[0]}function wh(e){let t=e.map(c=>/^.*\/releases\/[^/]+(?=\/)/.exec(c)?.[0]).find(Boolean);if(t)return t;let[n=[],...o]=e.map(c=>c.split("/").slice(
+0,-1)),s=n.findIndex((c,f)=>o.some(d=>d[f]!==c)),r=s<0?n:n.slice(0,s),a=r.findLastIndex((c,f)=>f>1&&Ru(c)),i=[n,...o].some(c=>Ru(c[r.length]));return(a<0||i?r:r.slice(0,a)).join("/")}var Ru=e=>e==="ap\
+p"||e==="src";var qa=String.raw`[\w\\\u0080-\uffff]+`,yh=/@anonymous[^\n]*?:\d+\$[\da-f]+/g,Jr="laravel-serializable-closure://",vh=String.raw`(?:/|[A-Z]:\\|phar://)(?=[^\n]*(?:\.php\b|\.phtml|/artisan:|/console:))[^\n]*`,
+Fu=new RegExp(String.raw`^(.*)(?: in |\n)(${vh}|${Jr}.*):(\d+)$`,"s"),kh=new RegExp(`^(${qa}(?:@anonymous)?)(?:: (.*))?$`,"s"),Du=`
 
-Next `,$$=new RegExp(`${Nu}(?=${Na})`),Au=/^(?:\w+\\|\w*(?:Exception|Error)(?:@anonymous|:| in ))/;function Lu(e){let t=e.replace(p$,"@anonymous"),[n="",o]=/^Laravel: (?:(.*?)\nCaused by these, from the first on:\n)?/s.
-exec(t)??[],s=g$(t.slice(n.length).trimEnd()).reverse().flatMap(b$),r=o&&Ra(o);if(r&&r.name!==s[0].name&&s.unshift({...r,cut:!0}),!s.some(({frames:f})=>f.length>0))return;let{root:a,isOwn:i,shorten:c}=Pu(
-s.map(({frames:f})=>f));return{root:a,chain:s.map(({message:f,frames:d,...m})=>({...m,message:a?f.replaceAll(` in ${a}/`," in "):f,frames:d.map(($,h)=>({...$,file:c($.file),own:i($.file)&&(h===0||$.within!==
-"{main}")}))}))}}function g$(e){let t=[],n=!0;for(let o of e.split($$))(n||Au.test(o))&&t.push([]),t[t.length-1].push(o),n=/\nStack trace:|:\d+\n#0 |\.php:\d+$/.test(o)||Ru.test(o);return t.map(o=>o.join(
-Nu))}function b$(e){let t=e.search(/\nStack trace:(?=\n|$)|(?<=:\d+)\n#0 /),n=t<0?e:e.slice(0,t),[,...o]=e.slice(n.length).split(/\n#\d+ /),s=n.replace(/(?<=:\d+)\n(?:S[a-z ]*|#\d*|\n[Next]*)(?:\.\.\.)?$/,
+Next `,xh=new RegExp(`${Du}(?=${qa})`),Iu=/^(?:\w+\\|\w*(?:Exception|Error)(?:@anonymous|:| in ))/;function Wu(e){let t=e.replace(yh,"@anonymous"),[n="",o]=/^Laravel: (?:(.*?)\nCaused by these, from the first on:\n)?/s.
+exec(t)??[],s=Sh(t.slice(n.length).trimEnd()).reverse().flatMap(Th),r=o&&La(o);if(r&&r.name!==s[0].name&&s.unshift({...r,cut:!0}),!s.some(({frames:f})=>f.length>0))return;let{root:a,isOwn:i,shorten:c}=Lu(
+s.map(({frames:f})=>f));return{root:a,chain:s.map(({message:f,frames:d,...m})=>({...m,message:a?f.replaceAll(` in ${a}/`," in "):f,frames:d.map((h,$)=>({...h,file:c(h.file),own:i(h.file)&&($===0||h.within!==
+"{main}")}))}))}}function Sh(e){let t=[],n=!0;for(let o of e.split(xh))(n||Iu.test(o))&&t.push([]),t[t.length-1].push(o),n=/\nStack trace:|:\d+\n#0 |\.php:\d+$/.test(o)||Fu.test(o);return t.map(o=>o.join(
+Du))}function Th(e){let t=e.search(/\nStack trace:(?=\n|$)|(?<=:\d+)\n#0 /),n=t<0?e:e.slice(0,t),[,...o]=e.slice(n.length).split(/\n#\d+ /),s=n.replace(/(?<=:\d+)\n(?:S[a-z ]*|#\d*|\n[Next]*)(?:\.\.\.)?$/,
 "").split(`
-Caused by `),[r,...a]=s.map(Ra);if(r.frames.length===0&&!o.some(c=>/\.php\(\d+\): /.test(c)))return[{...Ra(n),cut:o.length>0}];let{frames:i}=r;for(let c of o){let f=i.at(-1)??{file:"",line:0,within:""};
-if(c.startsWith("{main}"))return f.within||="{main}",[{...r,frames:i.map(Eu)},...a];let d=/^(?:\[internal function\]|(.+?)\((\d+)\)): (.*)$/s.exec(c);if(!d)break;let m={file:d[1]??"",line:Number(d[2]??
-0),within:""},$=i.length===1&&m.file===f.file&&m.line===f.line;f.within=_$(d[3]),$?Object.assign(f,m):i.push(m)}return[{...r,frames:i.map(Eu),cut:o.length>0},...a]}function Ra(e){let t=Ru.exec(e),n=t?.[2].
-includes("...")&&!t[2].startsWith(Ur),[,o=e,s,r]=!n&&t||[],[,a="",i=a?"":o]=h$.exec(o)??[];return{name:a,message:i,frames:s?[{file:s,line:Number(r),within:""}]:[],cut:!1}}function _$(e){let t=/^(.*?(?:->|::))?[\w\\]*\{closure/.
-exec(e.split(/\((?!\))/,1)[0]);return t?`${t[1]??""}{closure}`:e.includes("(")?`${e.split("(",1)[0]}()`:""}function Eu(e){if(!e.file.startsWith(Ur))return e;let t=e.line-1,n=e.file.slice(Ur.length).split(
+Caused by `),[r,...a]=s.map(La);if(r.frames.length===0&&!o.some(c=>/\.php\(\d+\): /.test(c)))return[{...La(n),cut:o.length>0}];let{frames:i}=r;for(let c of o){let f=i.at(-1)??{file:"",line:0,within:""};
+if(c.startsWith("{main}"))return f.within||="{main}",[{...r,frames:i.map(qu)},...a];let d=/^(?:\[internal function\]|(.+?)\((\d+)\)): (.*)$/s.exec(c);if(!d)break;let m={file:d[1]??"",line:Number(d[2]??
+0),within:""},h=i.length===1&&m.file===f.file&&m.line===f.line;f.within=Oh(d[3]),h?Object.assign(f,m):i.push(m)}return[{...r,frames:i.map(qu),cut:o.length>0},...a]}function La(e){let t=Fu.exec(e),n=t?.[2].
+includes("...")&&!t[2].startsWith(Jr),[,o=e,s,r]=!n&&t||[],[,a="",i=a?"":o]=kh.exec(o)??[];return{name:a,message:i,frames:s?[{file:s,line:Number(r),within:""}]:[],cut:!1}}function Oh(e){let t=/^(.*?(?:->|::))?[\w\\]*\{closure/.
+exec(e.split(/\((?!\))/,1)[0]);return t?`${t[1]??""}{closure}`:e.includes("(")?`${e.split("(",1)[0]}()`:""}function qu(e){if(!e.file.startsWith(Jr))return e;let t=e.line-1,n=e.file.slice(Jr.length).split(
 `
-`)[t-1]??"";return{file:"queued closure",line:t,within:n.trim()}}var Fu=({chain:e})=>e.flatMap(({frames:t})=>t).find(({own:t})=>t);function qu(e){let t=[];for(let[n,o]of e.entries())n>0&&!o.own&&!e[n-
-1].own?t[t.length-1].push(o):t.push([o]);return t}var w$=new RegExp(String.raw`^(?:(?:PHP )?Fatal error: +Uncaught |Next )?`+String.raw`(?=${Na}(?:@anonymous.*?)?(?::(?: .*)?$| in )`+String.raw`(?:(?!\nStack trace:)[^])*(?<=:\d+)\nStack trace:\n#0 )`,
-"gm");function Du(e){let t=[...e.matchAll(w$)],n=e.indexOf(`
+`)[t-1]??"";return{file:"queued closure",line:t,within:n.trim()}}var Bu=({chain:e})=>e.flatMap(({frames:t})=>t).find(({own:t})=>t);function Hu(e){let t=[];for(let[n,o]of e.entries())n>0&&!o.own&&!e[n-
+1].own?t[t.length-1].push(o):t.push([o]);return t}var Mh=new RegExp(String.raw`^(?:(?:PHP )?Fatal error: +Uncaught |Next )?`+String.raw`(?=${qa}(?:@anonymous.*?)?(?::(?: .*)?$| in )`+String.raw`(?:(?!\nStack trace:)[^])*(?<=:\d+)\nStack trace:\n#0 )`,
+"gm");function ju(e){let t=[...e.matchAll(Mh)],n=e.indexOf(`
 Stack trace:
-#0 `,t[0]?.index),o=t.filter(({index:i})=>i<n),s=o.find(([i])=>i),r=o.findLast(({index:i})=>i<(s?.index??n)&&Au.test(e.slice(i))),a=s&&s[0]!=="Next "?s:r??s??o.at(-1);return a?{output:e.slice(0,a.index),
-exception:e.slice(a.index+a[0].length)}:{output:e,exception:""}}function Wu(e){let t=xu(e),n=t&&!Ea(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Jr(e){let{spent:t,most:n,uncounted:o}=Wu(e);return n?o?`${t} of ${n}, an\
-d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function Bu(e){let{spent:t,most:n,uncounted:o}=Wu(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function Hu({payload:e,backoff:t,
-max_attempts:n}){let o=t??[];return Ea(e)&&o.length+1===n&&o.at(-1)===0?o.slice(0,-1):o}function ju({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began t\
-o wait":"Postponed"}function zu({ended_at:e},t){return tr(t).filter(o=>o.kind==="step"||o.kind==="children").findLast(o=>!!o.ended_at&&E(o.ended_at)<=E(e))}var y$=new Map([["acked",["succeeded","good"]],
+#0 `,t[0]?.index),o=t.filter(({index:i})=>i<n),s=o.find(([i])=>i),r=o.findLast(({index:i})=>i<(s?.index??n)&&Iu.test(e.slice(i))),a=s&&s[0]!=="Next "?s:r??s??o.at(-1);return a?{output:e.slice(0,a.index),
+exception:e.slice(a.index+a[0].length)}:{output:e,exception:""}}function Vu(e){let t=Pu(e),n=t&&!Ra(e.payload)?e.uncounted_attempts??0:0;return{spent:e.attempts-n,most:t,uncounted:n}}function Gr(e){let{spent:t,most:n,uncounted:o}=Vu(e);return n?o?`${t} of ${n}, an\
+d ${o} that ${o===1?"does":"do"} not count`:`${t} of ${n}`:`${t}`}function Uu(e){let{spent:t,most:n,uncounted:o}=Vu(e);return n?o?`${t}/${n} +${o}`:`${t}/${n}`:`${t}`}function Ju({payload:e,backoff:t,
+max_attempts:n}){let o=t??[];return Ra(e)&&o.length+1===n&&o.at(-1)===0?o.slice(0,-1):o}function Gu({ended_at:e},t){let n=t.find(o=>o.started_at===e);return n?n.kind==="sleep"?"Went to sleep":"Began t\
+o wait":"Postponed"}function Qu({ended_at:e},t){return nr(t).filter(o=>o.kind==="step"||o.kind==="children").findLast(o=>!!o.ended_at&&N(o.ended_at)<=N(e))}var Ph=new Map([["acked",["succeeded","good"]],
 ["failed",["failed","bad"]],["error",["threw an error","bad"]],["timed_out",["timed out","bad"]],["crashed",["crashed its process","bad"]],["released",["was released","warn"]],["unsettled",["ended wit\
-hout completing the job","warn"]],["interrupted",["was interrupted","warn"]],["stopped",["was stopped","warn"]]]),ps=({outcome:e})=>y$.get(e)??[e,"calm"];function Gr({history:e,reason:t,output:n}){let o=e.
-at(-1);if(!o)return[];let s=!!o.reason&&t.startsWith(o.reason.slice(0,200));return e.with(-1,{...o,reason:s?t:o.reason,output:n||o.output})}var Iu=e=>e.includes(`
-Stack trace:`);function ms(e){let{outcome:t,reason:n}=e,{output:o,exception:s}=Du(e.output),r=/ in (?!.* in ).*:\d+$/.exec(n)?.[0],a=n?!!r&&s.includes(`${r}
-Stack trace:`):t==="released",i=s&&a&&!Iu(n)?{reason:s,output:o}:{reason:n},c=t==="released"&&Iu(i.reason);return{...e,...i,outcome:c?"error":t,kept:n}}function Vu({history:e}){let t=e.at(-1);return t?
+hout completing the job","warn"]],["interrupted",["was interrupted","warn"]],["stopped",["was stopped","warn"]]]),ms=({outcome:e})=>Ph.get(e)??[e,"calm"];function Qr({history:e,reason:t,output:n}){let o=e.
+at(-1);if(!o)return[];let s=!!o.reason&&t.startsWith(o.reason.slice(0,200));return e.with(-1,{...o,reason:s?t:o.reason,output:n||o.output})}var zu=e=>e.includes(`
+Stack trace:`);function $s(e){let{outcome:t,reason:n}=e,{output:o,exception:s}=ju(e.output),r=/ in (?!.* in ).*:\d+$/.exec(n)?.[0],a=n?!!r&&s.includes(`${r}
+Stack trace:`):t==="released",i=s&&a&&!zu(n)?{reason:s,output:o}:{reason:n},c=t==="released"&&zu(i.reason);return{...e,...i,outcome:c?"error":t,kept:n}}function Ku({history:e}){let t=e.at(-1);return t?
 t.outcome==="postponed"?"Postponed until":`Backs off after attempt ${t.attempt}, until`:"Scheduled for"}function Vt({title:e,at:t,tone:n="calm",children:o}){return l`<li class="event-${n}">
 		<header>
 			<h3>${e}</h3>
-			${t&&l`<span class="muted">${Se(E(t))} · <${fe} at=${t} /></span>`}
+			${t&&l`<span class="muted">${Se(N(t))} · <${ie} at=${t} /></span>`}
 		</header>
 		${o}
-	</li>`}function Qr({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${Ge(e)}>${n?l`<${ut} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${A(
-"schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":l`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}function Kr(e){let{data:t}=j(e?"jobs?state=reserved&limit=100":"",$e);return({id:n})=>t?.jobs.find(o=>o.id===n)?.progress}function Rn({of:e,running:t}){if(!e)return null;let{done:n,total:o,message:s}=e,
+	</li>`}function Kr({origin:e}){if(!e)return null;let{kind:t,name:n}=e;return t==="job"?l`by the job <a href=${Be(e)}>${n?l`<${ot} name=${n} />`:e.id}</a>`:t==="schedule"?l`by the schedule <a href=${E(
+"schedule",{name:n})}>${n}</a>`:t==="api"&&!n?"through the API":l`${t==="api"?"through the API, by":`by the ${t}`} <code>${n}</code>`}function Yr(e){let{data:t}=B(e?"jobs?state=reserved&limit=100":"",ge);return({id:n})=>t?.jobs.find(o=>o.id===n)?.progress}function Rn({of:e,running:t}){if(!e)return null;let{done:n,total:o,message:s}=e,
 r=s&&l` · <bdi>${s}</bdi>`;if(o===void 0)return l`<div class="progress">
 			${t&&l`<progress key="open" aria-label="Progress"></progress>`}
-			<p><b>${et(n)}</b> done${r}</p>
+			<p><b>${nt(n)}</b> done${r}</p>
 		</div>`;let a=n>=o?1:n/o;return l`<div class="progress ${t?"":"resting"}">
 		<progress aria-label="Progress" value=${String(a)}></progress>
-		<p><b>${Po(a)}</b> · ${et(n)} of ${et(o)}${r}</p>
-	</div>`}var No=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],hs=(e="")=>e.startsWith("offer/"),Yr=(e="")=>/^(.{0,63}?\/work-[\da-f]{8}(?:-\d+s)?)\/\d+(?::|$)/s.exec(e)?.[1],Uu="hears of it only at its next step or c\
-all of touch(), and may finish its job first.",Ju=`A remote worker without a supervisor ${Uu}`;function Aa(e){return Yr(e)?"Its supervisor kills its process, unless the job ends first.":`A remote work\
-er ${Uu}`}function Zr({job:{queue:e,id:t},worker:n,inRow:o}){let s=async()=>(await we("POST",ie("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=Yr(n)?"A worker that still lives is e\
+		<p><b>${Co(a)}</b> · ${nt(n)} of ${nt(o)}${r}</p>
+	</div>`}var Ao=(e="")=>/^remote\/(.+)$/s.exec(e)?.[1],hs=(e="")=>e.startsWith("offer/"),Zr=(e="")=>/^(.{0,63}?\/work-[\da-f]{8}(?:-\d+s)?)\/\d+(?::|$)/s.exec(e)?.[1],Yu="hears of it only at its next step or c\
+all of touch(), and may finish its job first.",Zu=`A remote worker without a supervisor ${Yu}`;function Fa(e){return Zr(e)?"Its supervisor kills its process, unless the job ends first.":`A remote work\
+er ${Yu}`}function Xr({job:{queue:e,id:t},worker:n,inRow:o}){let s=async()=>(await $e("POST",oe("queues",e,"jobs",t,"free"),{worker:n}),{text:"Freed the job."}),r=Zr(n)?"A worker that still lives is e\
 nded only when its supervisor hears of this":"A worker that still lives is not stopped",a=l`Do this only if <b><bdi>${n}</bdi></b> has vanished. The attempt ends, and another
 		worker can take the job. ${r}, so the job may run twice. Laravel counts
-		the try, so it fails a job that has no try left.`;return l`<${tt} verb="Free job" of=${o?t:void 0} style=${o?"small":""} act=${s}
-		ask=${[`Free job ${t}?`,a,"Cancel"]} />`}function Nn({text:e,open:t}){let n=je(()=>Lu(e),[e]);if(!n)return l`<${v$} text=${e} open=${t} />`;let[o,...s]=n.chain;return l`<div class="trace">
-		<p class="why"><${Gu} of=${o} /></p>
-		<${k$} trace=${n} />
+		the try, so it fails a job that has no try left.`;return l`<${Je} verb="Free job" of=${o?t:void 0} style=${o?"small":""} act=${s}
+		ask=${[`Free job ${t}?`,a,"Cancel"]} />`}function Ln({text:e,open:t}){let n=Ve(()=>Wu(e),[e]);if(!n)return l`<${Ch} text=${e} open=${t} />`;let[o,...s]=n.chain;return l`<div class="trace">
+		<p class="why"><${Xu} of=${o} /></p>
+		<${Nh} trace=${n} />
 		${o.frames.length>1&&l`<details open=${t}>
 			<summary>Stack trace</summary>
-			<${Qu} of=${o} />
+			<${ef} of=${o} />
 		</details>`}
 		${s.map(r=>l`<details class="cause">
-			<summary>Caused by <${Gu} of=${r} /></summary>
-			<${Qu} of=${r} />
+			<summary>Caused by <${Xu} of=${r} /></summary>
+			<${ef} of=${r} />
 		</details>`)}
-		<${Ku} title="Original text" text=${e}>
+		<${tf} title="Original text" text=${e}>
 			${n.root&&l`<span>The paths above are relative to <bdi>${n.root}</bdi>.</span>`}
 		<//>
-	</div>`}function v$({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"").trimEnd().split(`
+	</div>`}function Ch({text:e,open:t}){let[n,...o]=e.replace(/^Laravel: /,"").trimEnd().split(`
 `);return e&&l`<div class="trace">
 		<p class="why">${n}</p>
-		${o.length>0&&l`<${Ku} title="Whole text" text=${e} open=${t} />`}
-	</div>`}function Gu({of:{name:e,message:t}}){return l`${e&&l`<b><${ut} name=${e} /></b>`}${e&&t&&": "}<bdi>${t}</bdi>`}function k$({trace:e}){let t=Fu(e);if(t)return l`<p class="culprit"><span class="muted">In your code</span> <${La} of=${t} /></p>`;
+		${o.length>0&&l`<${tf} title="Whole text" text=${e} open=${t} />`}
+	</div>`}function Xu({of:{name:e,message:t}}){return l`${e&&l`<b><${ot} name=${e} /></b>`}${e&&t&&": "}<bdi>${t}</bdi>`}function Nh({trace:e}){let t=Bu(e);if(t)return l`<p class="culprit"><span class="muted">In your code</span> <${Da} of=${t} /></p>`;
 let n=e.chain.find(({frames:s})=>s.length>0),o=e.chain.some(({cut:s})=>s);return l`<p class="culprit foreign">
 		<span class="muted">In vendor code${o&&". The trace was cut off before your code."}</span>
-		${" "}<${La} of=${n?.frames[0]} />
-	</p>`}function La({of:{file:e,line:t,within:n}}){let o=e?`${e}:${t}`.split(/(?<=\/)/).map(s=>l`${s}<wbr />`):"PHP itself";return l`<bdi class="file">${o}</bdi>
-		${" "}<bdi class="within">${n}</bdi>`}function Qu({of:{frames:e,cut:t}}){let n=o=>l`<li class=${o.own?"frame own":"frame"}><${La} of=${o} /></li>`;return l`<ol class="calls">
-		${qu(e).map(o=>o[0].own||e.length===1?n(o[0]):l`<li><details>
-			<summary>${H(o.length,"vendor frame")}</summary>
+		${" "}<${Da} of=${n?.frames[0]} />
+	</p>`}function Da({of:{file:e,line:t,within:n}}){let o=e?`${e}:${t}`.split(/(?<=\/)/).map(s=>l`${s}<wbr />`):"PHP itself";return l`<bdi class="file">${o}</bdi>
+		${" "}<bdi class="within">${n}</bdi>`}function ef({of:{frames:e,cut:t}}){let n=o=>l`<li class=${o.own?"frame own":"frame"}><${Da} of=${o} /></li>`;return l`<ol class="calls">
+		${Hu(e).map(o=>o[0].own||e.length===1?n(o[0]):l`<li><details>
+			<summary>${W(o.length,"vendor frame")}</summary>
 			<ol>${o.map(n)}</ol>
 		</details></li>`)}
 		${t&&l`<li class="muted">The outer frames were not kept.</li>`}
-	</ol>`}function Ku({title:e,text:t,open:n,children:o}){let s=pe(null);async function r(){try{await navigator.clipboard.writeText(t),ao({text:"Copied the text."})}catch{getSelection()?.selectAllChildren(
-s.current?.querySelector("pre")),ao({text:"The text is selected. Copy it with your browser."})}}return l`<details class="original" ref=${s} open=${n}>
+	</ol>`}function tf({title:e,text:t,open:n,children:o}){let s=ue(null);async function r(){try{await navigator.clipboard.writeText(t),io({text:"Copied the text."})}catch{getSelection()?.selectAllChildren(
+s.current?.querySelector("pre")),io({text:"The text is selected. Copy it with your browser."})}}return l`<details class="original" ref=${s} open=${n}>
 		<summary>${e}</summary>
-		<${Eo} label=${e}>${t}<//>
+		<${No} label=${e}>${t}<//>
 		<p class="muted"><button class="small" onClick=${r}>Copy the text</button> ${o}</p>
-	</details>`}function $s({text:e,open:t}){let n=e.replace(/\x1b\[[\d;]*m/g,"").trimEnd();return n&&l`<details open=${t}>
+	</details>`}function gs({text:e,open:t}){let n=e.replace(/\x1b\[[\d;]*m/g,"").trimEnd();return n&&l`<details open=${t}>
 		<summary>Output</summary>
-		<${Eo} label="Output">${n}<//>
-	</details>`}var Yu=new Map([["pause",{label:"Paused",cause:"the end of the pause"}],["hold",{label:"Held",cause:"the end of the queue's hold"}],["concurrency",{label:"Concurrency",cause:"the queue's concurrency l\
-imit"}],["rate",{label:"Rate",cause:"the queue's rate limit"}],["group_hold",{label:"Group held",cause:"the end of the group's hold"}],["group_concurrency",{label:"Group concurrency",cause:"the group'\
-s concurrency limit"}],["group_rate",{label:"Group rate",cause:"the group's rate limit"}]]),nr=e=>Yu.get(e)?.label??e,Xr=e=>/concurrency|rate/.test(e)?`${nr(e)} limit`:nr(e),gs=e=>Yu.get(e)?.cause??(e||
-"a free process");function bs({total:e,completed:t,failed:n,cancelled:o}){let s=[`${M(t)} of ${M(e)}`];return n&&s.push(`${M(n)} failed`),o&&s.push(`${M(o)} cancelled`),s.join(", ")}var Ao=(e,t)=>H(e,`${t} child`,`${t}\
- children`),or=(e,t)=>e.reduce((n,o)=>n+(o.children?.[t]??0),0),sr=({steps:e=[]})=>or(e,"failed")+or(e,"cancelled"),Zu=({steps:e,children:t})=>e?or(e,"open"):t?.open??0,Xu=e=>e.state==="failed"?0:Zu(e);
-function ef(e){return e.steps?sr(e)?`It runs ${Ao(sr(e),or(e.steps,"cancelled")?"failed or cancelled":"failed")} again, and keeps the results of ${Ao(or(e.steps,"completed"),"completed")}.`:"":"If it \
-has children, only the failed and the cancelled ones run again."}function tf(e){let t=Zu(e);if(e.state==="failed")return t?`It leaves ${Ao(t,"unfinished")} to go on.`:"";let n=!e.steps&&!e.children&&!!e.
-step_count;return[t>0&&`It cancels ${Ao(t,"unfinished")}, and any unfinished descendants.`,!t&&sr(e)>0&&"If it has unfinished descendants, they are cancelled.",n&&"If it has unfinished children, they \
-are cancelled.",e.parent&&"Its parent counts it as cancelled."].filter(Boolean).join(" ")}var nf=100,x$=600;function Lo({value:e,depth:t=0}){let[n,o]=B(nf),{members:s}=e;if(!s)return l`<${of} value=${e} />`;let r=t<4&&s.length<=24,a=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
-i=()=>o(n+10*nf);return l`<ul>
+		<${No} label="Output">${n}<//>
+	</details>`}var nf=new Map([["pause",{label:"Paused",cause:"the end of the pause"}],["name_pause",{label:"Paused",cause:"the end of its class's pause"}],["predecessor",{label:"Waiting",cause:"the end of the job b\
+efore it"}],["hold",{label:"Held",cause:"the end of the queue's hold"}],["concurrency",{label:"Concurrency",cause:"the queue's concurrency limit"}],["rate",{label:"Rate",cause:"the queue's rate limit"}],
+["group_hold",{label:"Group held",cause:"the end of the group's hold"}],["group_concurrency",{label:"Group concurrency",cause:"the group's concurrency limit"}],["group_rate",{label:"Group rate",cause:"\
+the group's rate limit"}]]),or=e=>nf.get(e)?.label??e,el=e=>/concurrency|rate/.test(e)?`${or(e)} limit`:or(e),bs=e=>nf.get(e)?.cause??(e||"a free process");var of=({queue:e,predecessor:t=""})=>l`<a href=${Be({queue:e,id:t})}>${t}</a>`;function sf({job:e}){return e.waits_for!=="predecessor"?`Waits for ${bs(e.waits_for)}`:l`Waits for the end of job ${of(e)}`}
+function rf({job:e}){return e.waits_for==="name_pause"?l`<${U} tone="warn">
+			Its class is paused in <a href=${E("queue",{name:e.queue})}>${e.queue}</a>.
+			It keeps its place, and spends no attempt.
+		<//>`:e.predecessor&&l`<${U} tone="calm">
+		It starts only after job ${of(e)}, which had its unique key.
+	<//>`}function _s({total:e,completed:t,failed:n,cancelled:o}){let s=[`${M(t)} of ${M(e)}`];return n&&s.push(`${M(n)} failed`),o&&s.push(`${M(o)} cancelled`),s.join(", ")}var Ro=(e,t)=>W(e,`${t} child`,`${t}\
+ children`),sr=(e,t)=>e.reduce((n,o)=>n+(o.children?.[t]??0),0),rr=({steps:e=[]})=>sr(e,"failed")+sr(e,"cancelled"),lf=({steps:e,children:t})=>e?sr(e,"open"):t?.open??0,af=e=>e.state==="failed"?0:lf(e);
+function cf(e){return e.steps?rr(e)?`It runs ${Ro(rr(e),sr(e.steps,"cancelled")?"failed or cancelled":"failed")} again, and keeps the results of ${Ro(sr(e.steps,"completed"),"completed")}.`:"":"If it \
+has children, only the failed and the cancelled ones run again."}function uf(e){let t=lf(e);if(e.state==="failed")return t?`It leaves ${Ro(t,"unfinished")} to go on.`:"";let n=!e.steps&&!e.children&&!!e.
+step_count;return[t>0&&`It cancels ${Ro(t,"unfinished")}, and any unfinished descendants.`,!t&&rr(e)>0&&"If it has unfinished descendants, they are cancelled.",n&&"If it has unfinished children, they \
+are cancelled.",e.parent&&"Its parent counts it as cancelled."].filter(Boolean).join(" ")}var ff=100,Eh=600;function Lo({value:e,depth:t=0}){let[n,o]=j(ff),{members:s}=e;if(!s)return l`<${df} value=${e} />`;let r=t<4&&s.length<=24,a=e.text.endsWith("\\Messenger\\Envelope")?"stamps":void 0,
+i=()=>o(n+10*ff);return l`<ul>
 		${s.slice(0,n).map(([c,f])=>l`
-			<${S$} name=${c} value=${f} depth=${t} open=${r&&c!==a} />
+			<${Ah} name=${c} value=${f} depth=${t} open=${r&&c!==a} />
 		`)}
 		${s.length>n&&l`<li>
 			<button class="link" onClick=${i}>${M(s.length-n)} more</button>
 		</li>`}
 		${s.length===0&&l`<li class="muted">empty</li>`}
-	</ul>`}function S$({name:e,value:t,depth:n,open:o}){let s=je(()=>Br(t),[t]),[r,a]=B(o&&(n<2||(s.members?.length??0)<=8)),[i,c]=B(!1),f=l`<bdi class="name">${e}</bdi>`;if(Zs(e)&&!i&&s.text!=="null")return l`<li>
-			${f} ${Hr} <button class="link" aria-label="Show ${e}" onClick=${()=>c(!0)}>Show</button>
-		</li>`;if(!s.members)return l`<li>${f} <${of} value=${s} revealed=${i} /></li>`;let d=H(s.members.length,s.kind==="list"?"item":"key");return s.members.length===0?l`<li>${f} <span class="muted">${s.
+	</ul>`}function Ah({name:e,value:t,depth:n,open:o}){let s=Ve(()=>Hr(t),[t]),[r,a]=j(o&&(n<2||(s.members?.length??0)<=8)),[i,c]=j(!1),f=l`<bdi class="name">${e}</bdi>`;if(Xs(e)&&!i&&s.text!=="null")return l`<li>
+			${f} ${jr} <button class="link" aria-label="Show ${e}" onClick=${()=>c(!0)}>Show</button>
+		</li>`;if(!s.members)return l`<li>${f} <${df} value=${s} revealed=${i} /></li>`;let d=W(s.members.length,s.kind==="list"?"item":"key");return s.members.length===0?l`<li>${f} <span class="muted">${s.
 text||"empty"}</span></li>`:l`<li>
-		<details open=${r} onToggle=${$=>a($.currentTarget.open)}>
+		<details open=${r} onToggle=${h=>a(h.currentTarget.open)}>
 			<summary>${f} <span class="muted">${s.text||d}</span></summary>
 			${r&&l`<${Lo} value=${s} depth=${n+1} />`}
 		</details>
-	</li>`}function of({value:{kind:e,text:t},revealed:n=!1}){let[o,s]=B(!1),r=t.slice(0,x$),a=o?t:n?r:jr(r);return l`<bdi class=${e}>${a||'""'}</bdi>
-		${a!==t&&l`${" "}<button class="link" onClick=${()=>s(!0)}>Show all</button>`}`}var rr=5,T$=100,O$=4096;function Rt({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function lr({awaits:{kind:e,name:t}}){let n=Xt({kind:e,name:t});return n?l`Waits for try ${n.number+1} of <${Rt} name=${n.
-step} />`:e==="children"?l`Waits for the children of <${Rt} name=${t} />`:l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${Rt} name=${t} />`}function Fa({job:e}){return!e.due_at||er(e)?"without \
-a time-out":l`until ${Se(E(e.due_at))} (<${fe} at=${e.due_at} />)`}function qa({name:e,counts:t}){return l`<p><a href=${_e({step:e,state:"",from:""})}>${bs(t)}</a></p>`}function sf({steps:e}){let[t,n]=B(
-!1),o=a=>a.map(i=>l`<${M$} key="${i.kind} ${i.name}" step=${i} />`),s=e.length>3*rr,r=e.slice(rr);return l`${o(e.slice(0,rr))}
+	</li>`}function df({value:{kind:e,text:t},revealed:n=!1}){let[o,s]=j(!1),r=t.slice(0,Eh),a=o?t:n?r:zr(r);return l`<bdi class=${e}>${a||'""'}</bdi>
+		${a!==t&&l`${" "}<button class="link" onClick=${()=>s(!0)}>Show all</button>`}`}var lr=5,Rh=100,Lh=4096;function Et({name:e}){return l`<bdi class="step-name">${e}</bdi>`}function ar({awaits:{kind:e,name:t}}){let n=Xt({kind:e,name:t});return n?l`Waits for try ${n.number+1} of <${Et} name=${n.
+step} />`:e==="children"?l`Waits for the children of <${Et} name=${t} />`:l`${e==="sleep"?"Sleeps at":"Waits for the signal"} <${Et} name=${t} />`}function Ia({job:e}){return!e.due_at||tr(e)?"without \
+a time-out":l`until ${Se(N(e.due_at))} (<${ie} at=${e.due_at} />)`}function Wa({name:e,counts:t}){return l`<p><a href=${ye({step:e,state:"",from:""})}>${_s(t)}</a></p>`}function pf({steps:e}){let[t,n]=j(
+!1),o=a=>a.map(i=>l`<${qh} key="${i.kind} ${i.name}" step=${i} />`),s=e.length>3*lr,r=e.slice(lr);return l`${o(e.slice(0,lr))}
 		${s&&l`<li class="fold">
 			<button class="link" aria-expanded=${t} onClick=${()=>n(!t)}>
-				${t?"Hide":"Show"} ${H(r.length-rr,"more step")}
+				${t?"Hide":"Show"} ${W(r.length-lr,"more step")}
 			</button>
 		</li>`}
-		${o(s&&!t?r.slice(-rr):r)}`}function M$({step:e}){let[t,n]=C$(e),o=Xt(e),s=l`<span class="muted">${t}</span> <${Rt} name=${o?.step??e.name} />`,r=o?E$:Da;return l`<${Vt} title=${s} at=${bn(e)} tone="${n} step">
-		<p class="muted">${P$(e)}${e.sent_by&&l`, sent <${Qr} origin=${e.sent_by} />`}</p>
+		${o(s&&!t?r.slice(-lr):r)}`}function qh({step:e}){let[t,n]=Fh(e),o=Xt(e),s=l`<span class="muted">${t}</span> <${Et} name=${o?.step??e.name} />`,r=o?Ih:Ba;return l`<${Vt} title=${s} at=${_n(e)} tone="${n} step">
+		<p class="muted">${Dh(e)}${e.sent_by&&l`, sent <${Kr} origin=${e.sent_by} />`}</p>
 		${e.result&&e.result!=="null"&&l`<${r} step=${e} text=${e.result} />`}
-		${e.children&&l`<${qa} name=${e.name} counts=${e.children} />`}
-		${e.pushed_count>0&&l`<${R$} step=${e} />`}
-	<//>`}function C$({kind:e,name:t,children:n,ended_at:o,timed_out:s}){let r=Xt({kind:e,name:t});return r?e==="step"?[`Failed try ${r.number} of`,"bad"]:["Back-off of","calm"]:n?.failed||n?.cancelled?[
-"Children of","bad"]:n?["Children of",n.open?"accent":"good"]:e==="step"?["Step","good"]:e==="sleep"?["Sleep",o?"calm":"warn"]:o&&!s?["Signal","accent"]:["No signal","warn"]}function P$({kind:e,started_at:t,
-ended_at:n,until:o,timed_out:s}){if(e==="step"||e==="children"&&!n)return"";if(!t)return"came before any wait for it";if(!n)return"was cut off, because the job expired";let r=re(E(n)-E(t));if(e==="chi\
-ldren")return`${s?"timed out":"ended"} after ${r}`;let a=!o||E(n)<E(o)?", ended early by hand":"";return e==="sleep"?`slept for ${r}${a}`:s?`timed out after ${r}${a}`:`came after a wait of ${r}`}function E$({
-text:e}){return Xs(e)?l`<p class="result muted">Error encrypted</p>`:l`<p class="why">${e.startsWith('"')?JSON.parse(e):e}</p>`}function Da({step:{kind:e,name:t},text:n}){let[o,s]=B(!1),r=e==="signal"?
-"Value":"Result",a=n.length>O$||Zs(t),i=je(()=>a&&!o?void 0:zr(n),[n,a&&!o]),c=je(()=>a||!i?.members?Yt(new Blob([n]).size):ds(i)||"empty",[n,a]);return Xs(n)?l`<p class="result muted">${r} encrypted</p>`:
-i&&!a&&!i.members&&n.length<=T$?l`<p class="result">
+		${e.children&&l`<${Wa} name=${e.name} counts=${e.children} />`}
+		${e.pushed_count>0&&l`<${Wh} step=${e} />`}
+	<//>`}function Fh({kind:e,name:t,children:n,ended_at:o,timed_out:s}){let r=Xt({kind:e,name:t});return r?e==="step"?[`Failed try ${r.number} of`,"bad"]:["Back-off of","calm"]:n?.failed||n?.cancelled?[
+"Children of","bad"]:n?["Children of",n.open?"accent":"good"]:e==="step"?["Step","good"]:e==="sleep"?["Sleep",o?"calm":"warn"]:o&&!s?["Signal","accent"]:["No signal","warn"]}function Dh({kind:e,started_at:t,
+ended_at:n,until:o,timed_out:s}){if(e==="step"||e==="children"&&!n)return"";if(!t)return"came before any wait for it";if(!n)return"was cut off, because the job expired";let r=ae(N(n)-N(t));if(e==="chi\
+ldren")return`${s?"timed out":"ended"} after ${r}`;let a=!o||N(n)<N(o)?", ended early by hand":"";return e==="sleep"?`slept for ${r}${a}`:s?`timed out after ${r}${a}`:`came after a wait of ${r}`}function Ih({
+text:e}){return er(e)?l`<p class="result muted">Error encrypted</p>`:l`<p class="why">${e.startsWith('"')?JSON.parse(e):e}</p>`}function Ba({step:{kind:e,name:t},text:n}){let[o,s]=j(!1),r=e==="signal"?
+"Value":"Result",a=n.length>Lh||Xs(t),i=Ve(()=>a&&!o?void 0:Vr(n),[n,a&&!o]),c=Ve(()=>a||!i?.members?Yt(new Blob([n]).size):ps(i)||"empty",[n,a]);return er(n)?l`<p class="result muted">${r} encrypted</p>`:
+i&&!a&&!i.members&&n.length<=Rh?l`<p class="result">
 			<span class="muted">${r} </span><span class="tree"><${Lo} value=${i} /></span>
 		</p>`:l`<details class="result" onToggle=${d=>s(d.currentTarget.open)}>
 		<summary>${r} <bdi>${c}</bdi></summary>
 		${o&&l`<div class="tree" tabindex="0" role="group" aria-label="${r} of ${t}">
 			<${Lo} value=${i} />
 		</div>`}
-	</details>`}function R$({step:{pushed:e,pushed_count:t}}){return l`<p class="pushed muted">
+	</details>`}function Wh({step:{pushed:e,pushed_count:t}}){return l`<p class="pushed muted">
 		<span>Pushed </span>
-		${e.map(n=>l`<a class="tag" href=${Ge(n)}>
+		${e.map(n=>l`<a class="tag" href=${Be(n)}>
 			<bdi>${n.queue}</bdi> <span class="muted">${n.id}</span>
 			${n.duplicate&&l`<span> had the key, so no job was pushed</span>`}
 		</a>`)}
 		${t>e.length&&l`<span> and ${M(t-e.length)} more</span>`}
-	</p>`}var N$=/^Laravel: Illuminate\\Queue\\MaxAttemptsExceededException:/;function rf({job:e}){let t=Gr(e).map(ms),n=t.at(-1),o=n?.kept===e.reason,s=N$.test(e.reason)||!o?t.at(o?-2:-1):void 0,r=o&&n.failed_step,
-a=s?.reason&&l`<p class="muted">Attempt ${s.attempt} ${ps(s)[0]}:</p>
-		<${Nn} text=${s.reason} />`,i=l`<${Nn} text=${(o?n.reason:e.reason)||"No reason was given"}
-		open=${!a} />`,c=r&&l`<span>in the step <${Rt} name=${r} /></span>`;return l`<${L} title="Why it failed" aside=${c}>
+	</p>`}var Bh=/^Laravel: Illuminate\\Queue\\MaxAttemptsExceededException:/;function mf({job:e}){let t=Qr(e).map($s),n=t.at(-1),o=n?.kept===e.reason,s=Bh.test(e.reason)||!o?t.at(o?-2:-1):void 0,r=o&&n.failed_step,
+a=s?.reason&&l`<p class="muted">Attempt ${s.attempt} ${ms(s)[0]}:</p>
+		<${Ln} text=${s.reason} />`,i=l`<${Ln} text=${(o?n.reason:e.reason)||"No reason was given"}
+		open=${!a} />`,c=r&&l`<span>in the step <${Et} name=${r} /></span>`;return l`<${L} title="Why it failed" aside=${c}>
 		<div class="failure">${a} ${a&&l`<p class="muted">Then the job failed:</p>`} ${i}</div>
-	<//>`}var[A$,cf]=[.25,1];function el(e,t=[],n=[]){let o=[...new Set([...e,...t,...n].flatMap(({from:v,to:O})=>[v,O]))];o.sort((v,O)=>v-O);let s=o.slice(1).map((v,O)=>({from:o[O],to:v})),r=s.map(({from:v,to:O})=>O-
-v),[a,i]=[af(o,e),af(o,n)],c=Math.max(lf(r.filter((v,O)=>a[O])),.001),f=r.filter((v,O)=>!a[O]&&!i[O]),m=e.length+n.length===0||lf(f)<=c*cf?1/0:L$(f,c),$=r.map((v,O)=>a[O]?v:Math.min(v,i[O]?c:m)),h=new Map(
-[[o[0],{room:0,lost:0}]]),[_,x]=[0,0];for(let[v,{to:O}]of s.entries())_+=$[v],x+=r[v]-$[v],h.set(O,{room:_,lost:x});return{from:o[0],to:o[o.length-1],shortened:s.filter((v,O)=>$[O]<r[O]),place({from:v,
-to:O}){let[k,P]=[v,O].map(V=>h.get(V)??{room:0,lost:0}),S=_||1;return{left:k.room/S,width:(P.room-k.room)/S,shortened:P.lost>k.lost}}}}var lf=e=>e.reduce((t,n)=>t+n,0);function af(e,t){let n=new Map;for(let{
-from:s,to:r}of t)n.set(s,(n.get(s)??0)+1),n.set(r,(n.get(r)??0)-1);let o=0;return e.map(s=>(o+=n.get(s)??0)>0)}function L$(e,t){let n=t*cf;for(let[o,s]of e.toSorted((r,a)=>r-a).entries()){let r=Math.min(
-n/(e.length-o),t*A$);if(s>r)return r;n-=s}return 1/0}var Fo=({kind:e})=>e!=="sleep"&&e!=="signal"&&e!=="backoff",un=({from:e,to:t})=>Math.round((t-e)*1e3)/1e3;function uf(e,t){let{steps:n=[],trail:o=[],history:s}=e,r=Math.min(...n.map(h=>E(h.started_at??
-bn(h)))),a=[...o.flatMap(h=>h.history).filter(h=>E(h.ended_at)>=r),...s];if(n.length===0&&!a.some(h=>h.failed_step))return[];let i=a.map(h=>({from:E(h.started_at),to:E(h.ended_at)})),c=e.state==="rese\
-rved"&&e.reserved_at?E(e.reserved_at):void 0;c&&i.push({from:c,to:1/0});let f=[...o,e].map(({pushed_at:h})=>E(h)),d=q$(n,i,f,e.ended_at?E(e.ended_at):t),m=(h,_)=>({from:Math.max(h,...d.filter(x=>Fo(x)&&
-x.to<=_).map(x=>x.to)),to:_}),$=a.filter(F$).map(h=>({...m(E(h.started_at),E(h.ended_at)),key:`broken ${h.attempt} ${h.ended_at}`,kind:"broken",name:h.failed_step??"",failed:!0,attempt:h}));if(c){let{
-from:h}=m(c,1/0);$.push({key:"running",kind:"running",name:"",from:h,to:Math.max(h,t),open:!0})}return[...d.map(h=>({...h,open:h.open&&!e.ended_at})),...$].map(h=>({...h,to:Math.max(h.from,h.to)})).sort(
-(h,_)=>h.from-_.from)}function F$({outcome:e,failed_step:t,reason:n}){return e==="released"?!!(t||n):e!=="acked"&&e!=="postponed"}function q$(e,t,n,o){let s=[],r;for(let a of[...e].sort((i,c)=>E(bn(i))-
-E(bn(c)))){let i=Xt(a),c=i&&a.kind==="sleep"?"backoff":a.kind,f=E(a.started_at??bn(a)),d=a.ended_at?E(a.ended_at):Math.max(o,f),m=c==="step"?!!i:!!(a.children?.failed||a.children?.cancelled),$={...c===
-"step"?D$(a,r,t,n):{from:f},key:`${a.kind} ${a.name}`,kind:c,name:i?.step??a.name,to:d,open:!a.ended_at,failed:m,step:a};s.push($),(c!=="signal"||a.started_at)&&(r=$)}return s}function D$(e,t,n,o){let s=E(
-bn(e)),r=t&&t.to<=s?t.to:-1/0,a=n.find(({from:d,to:m})=>d<=s&&s<=m);if(a)return{from:Math.max(a.from,r),unsure:!1};let i=[r,...o,...n.map(({to:d})=>d)].filter(d=>d<=s),c=Math.max(...i);if(c===-1/0)return{
-from:s,unsure:!0};let f=c===r&&t?.kind==="step"&&t.step?.attempt===e.attempt;return{from:c,unsure:!f}}var Ia=e=>e.filter(Fo).sort((t,n)=>un(n)-un(t)),I$=16;function ff(e){if(e.length<=I$)return e.map(
-s=>[s]);let t=e.filter(({failed:s})=>s).slice(-3),n=new Set([e[0],...e.slice(-3),...Ia(e).slice(0,3),...t]),o=[];for(let[s,r]of e.entries())n.has(r)||n.has(e[s-1])?o.push([r]):o[o.length-1].push(r);return o}var df=({left:e,width:t})=>({"--left":`${e*100}%`,"--width":`${t*100}%`});function ar({scale:e,of:t,style:n}){let o=e.place(t);return l`<span class="track" aria-hidden="true">
-		<span class="bar ${n} ${o.shortened?"shortened":""}" style=${df(o)}></span>
-	</span>`}function tl({scale:e,children:t}){return l`<span class="axis">
+	<//>`}var[Hh,gf]=[.25,1];function tl(e,t=[],n=[]){let o=[...new Set([...e,...t,...n].flatMap(({from:k,to:O})=>[k,O]))];o.sort((k,O)=>k-O);let s=o.slice(1).map((k,O)=>({from:o[O],to:k})),r=s.map(({from:k,to:O})=>O-
+k),[a,i]=[hf(o,e),hf(o,n)],c=Math.max($f(r.filter((k,O)=>a[O])),.001),f=r.filter((k,O)=>!a[O]&&!i[O]),m=e.length+n.length===0||$f(f)<=c*gf?1/0:jh(f,c),h=r.map((k,O)=>a[O]?k:Math.min(k,i[O]?c:m)),$=new Map(
+[[o[0],{room:0,lost:0}]]),[w,y]=[0,0];for(let[k,{to:O}]of s.entries())w+=h[k],y+=r[k]-h[k],$.set(O,{room:w,lost:y});return{from:o[0],to:o[o.length-1],shortened:s.filter((k,O)=>h[O]<r[O]),place({from:k,
+to:O}){let[x,C]=[k,O].map(V=>$.get(V)??{room:0,lost:0}),S=w||1;return{left:x.room/S,width:(C.room-x.room)/S,shortened:C.lost>x.lost}}}}var $f=e=>e.reduce((t,n)=>t+n,0);function hf(e,t){let n=new Map;for(let{
+from:s,to:r}of t)n.set(s,(n.get(s)??0)+1),n.set(r,(n.get(r)??0)-1);let o=0;return e.map(s=>(o+=n.get(s)??0)>0)}function jh(e,t){let n=t*gf;for(let[o,s]of e.toSorted((r,a)=>r-a).entries()){let r=Math.min(
+n/(e.length-o),t*Hh);if(s>r)return r;n-=s}return 1/0}var qo=({kind:e})=>e!=="sleep"&&e!=="signal"&&e!=="backoff",un=({from:e,to:t})=>Math.round((t-e)*1e3)/1e3;function bf(e,t){let{steps:n=[],trail:o=[],history:s}=e,r=Math.min(...n.map($=>N($.started_at??
+_n($)))),a=[...o.flatMap($=>$.history).filter($=>N($.ended_at)>=r),...s];if(n.length===0&&!a.some($=>$.failed_step))return[];let i=a.map($=>({from:N($.started_at),to:N($.ended_at)})),c=e.state==="rese\
+rved"&&e.reserved_at?N(e.reserved_at):void 0;c&&i.push({from:c,to:1/0});let f=[...o,e].map(({pushed_at:$})=>N($)),d=Vh(n,i,f,e.ended_at?N(e.ended_at):t),m=($,w)=>({from:Math.max($,...d.filter(y=>qo(y)&&
+y.to<=w).map(y=>y.to)),to:w}),h=a.filter(zh).map($=>({...m(N($.started_at),N($.ended_at)),key:`broken ${$.attempt} ${$.ended_at}`,kind:"broken",name:$.failed_step??"",failed:!0,attempt:$}));if(c){let{
+from:$}=m(c,1/0);h.push({key:"running",kind:"running",name:"",from:$,to:Math.max($,t),open:!0})}return[...d.map($=>({...$,open:$.open&&!e.ended_at})),...h].map($=>({...$,to:Math.max($.from,$.to)})).sort(
+($,w)=>$.from-w.from)}function zh({outcome:e,failed_step:t,reason:n}){return e==="released"?!!(t||n):e!=="acked"&&e!=="postponed"}function Vh(e,t,n,o){let s=[],r;for(let a of[...e].sort((i,c)=>N(_n(i))-
+N(_n(c)))){let i=Xt(a),c=i&&a.kind==="sleep"?"backoff":a.kind,f=N(a.started_at??_n(a)),d=a.ended_at?N(a.ended_at):Math.max(o,f),m=c==="step"?!!i:!!(a.children?.failed||a.children?.cancelled),h={...c===
+"step"?Uh(a,r,t,n):{from:f},key:`${a.kind} ${a.name}`,kind:c,name:i?.step??a.name,to:d,open:!a.ended_at,failed:m,step:a};s.push(h),(c!=="signal"||a.started_at)&&(r=h)}return s}function Uh(e,t,n,o){let s=N(
+_n(e)),r=t&&t.to<=s?t.to:-1/0,a=n.find(({from:d,to:m})=>d<=s&&s<=m);if(a)return{from:Math.max(a.from,r),unsure:!1};let i=[r,...o,...n.map(({to:d})=>d)].filter(d=>d<=s),c=Math.max(...i);if(c===-1/0)return{
+from:s,unsure:!0};let f=c===r&&t?.kind==="step"&&t.step?.attempt===e.attempt;return{from:c,unsure:!f}}var Ha=e=>e.filter(qo).sort((t,n)=>un(n)-un(t)),Jh=16;function _f(e){if(e.length<=Jh)return e.map(
+s=>[s]);let t=e.filter(({failed:s})=>s).slice(-3),n=new Set([e[0],...e.slice(-3),...Ha(e).slice(0,3),...t]),o=[];for(let[s,r]of e.entries())n.has(r)||n.has(e[s-1])?o.push([r]):o[o.length-1].push(r);return o}var wf=({left:e,width:t})=>({"--left":`${e*100}%`,"--width":`${t*100}%`});function ir({scale:e,of:t,style:n}){let o=e.place(t);return l`<span class="track" aria-hidden="true">
+		<span class="bar ${n} ${o.shortened?"shortened":""}" style=${wf(o)}></span>
+	</span>`}function nl({scale:e,children:t}){return l`<span class="axis">
 		${t}
 		<span class="track" aria-hidden="true">
-			${e.shortened.map(n=>l`<span class="gap" style=${df(e.place(n))}></span>`)}
+			${e.shortened.map(n=>l`<span class="gap" style=${wf(e.place(n))}></span>`)}
 		</span>
-	</span>`}var pf=10,W$=65536,Wa={failed:["Failed","bad"],cancelled:["Cancelled","warn"],open:["Unfinished","calm"],completed:["Completed","good"]};function nl({parent:{queue:e,id:t,step:n,key:o}}){let s=A("job",
-{queue:e,id:t,step:n});return l`Child of <a href=${s}>job ${t}</a>, with the key <${Rt} name=${o} />`}function Ba({of:e}){return l`<div class="progress tally ${e.open?"":"resting"}">
+	</span>`}var yf=10,Gh=65536,ja={failed:["Failed","bad"],cancelled:["Cancelled","warn"],open:["Unfinished","calm"],completed:["Completed","good"]};function ol({parent:{queue:e,id:t,step:n,key:o}}){let s=E("job",
+{queue:e,id:t,step:n});return l`Child of <a href=${s}>job ${t}</a>, with the key <${Et} name=${o} />`}function za({of:e}){return l`<div class="progress tally ${e.open?"":"resting"}">
 		<progress aria-label="Completed children" value=${String(e.total?e.completed/e.total:1)}></progress>
-		<p>${bs(e)}</p>
-	</div>`}function mf({job:e,params:t}){let n=e.steps?.filter(s=>s.children)??[],o=n.find(({name:s})=>s===t.step)??n.at(-1);return o&&l`<${B$} key=${o.name} job=${e} step=${o} params=${t} />`}function B$({
-job:e,step:t,params:n}){let{name:o,children:s,ended_at:r}=t,{state:a=""}=n,i=Pt(n),c=ie("queues",e.queue,"jobs",e.id,"children"),f=s.open>0||e.state==="ready"||e.state==="reserved",d={name:o,state:a,offset:i,
-limit:pf,results:"true"},[m,$]=B(!1),h=j(ae(c,d),f&&!m?$e:lt),_=h.data?.counts??s,x=h.data?.children??[];!m&&x.reduce((P,{result:S=""})=>P+S.length,0)>W$&&$(!0);let v=[["","All"],...Object.entries(Wa).
-map(([P,[S]])=>[P,S])],O=_[a||"total"]??0,k=!r&&_.failed>0&&l`<${V$} path=${c} name=${o} failed=${_.failed} />`;return l`<${L} title=${l`<span>Children of <${Rt} name=${o} /></span>`} aside=${k}>
+		<p>${_s(e)}</p>
+	</div>`}function vf({job:e,params:t}){let n=e.steps?.filter(s=>s.children)??[],o=n.find(({name:s})=>s===t.step)??n.at(-1);return o&&l`<${Qh} key=${o.name} job=${e} step=${o} params=${t} />`}function Qh({
+job:e,step:t,params:n}){let{name:o,children:s,ended_at:r}=t,{state:a=""}=n,i=Ct(n),c=oe("queues",e.queue,"jobs",e.id,"children"),f=s.open>0||e.state==="ready"||e.state==="reserved",d={name:o,state:a,offset:i,
+limit:yf,results:"true"},[m,h]=j(!1),$=B(le(c,d),f&&!m?ge:Ue),w=$.data?.counts??s,y=$.data?.children??[];!m&&y.reduce((C,{result:S=""})=>C+S.length,0)>Gh&&h(!0);let k=[["","All"],...Object.entries(ja).
+map(([C,[S]])=>[C,S])],O=w[a||"total"]??0,x=!r&&w.failed>0&&l`<${Xh} path=${c} name=${o} failed=${w.failed} />`;return l`<${L} title=${l`<span>Children of <${Et} name=${o} /></span>`} aside=${x}>
 		<div class="inside family">
-			<${Ba} of=${_} />
-			<${En} label="State of the children" options=${v} param="state" value=${a} />
-			${h.data&&x.length===0&&l`<p class="muted">No child matches.</p>`}
+			<${za} of=${w} />
+			<${An} label="State of the children" options=${k} param="state" value=${a} />
+			${$.data&&y.length===0&&l`<p class="muted">No child matches.</p>`}
 		</div>
-		${!h.data&&l`<${ne} of=${h} />`}
-		${x.length>0&&l`<${ye} label="Children" columns=${j$(t,x)} rows=${x}
-			id=${P=>P.key} />`}
-		<${Et} from=${i} total=${O} size=${pf} />
-	<//>`}function H$({started_at:e,ended_at:t}){if(e)return{from:E(e),to:Math.max(E(e),t?E(t):st())}}function j$(e,t){let n=new Map(t.map(f=>[f,H$(f)])),o=[...n.values()].filter(f=>f!==void 0),s=[e.started_at,
-e.ended_at].flatMap(f=>f?[{from:E(f),to:E(f)}]:[]),r=el(o,s),a=f=>n.get(f)&&l`<${ar} scale=${r} of=${n.get(f)}
-		style=${f.ended_at?Wa[f.state][1]:"accent open"} />`,i=f=>{let d=n.get(f);return d?f.ended_at?re(un(d)):Ne(un(d)):ce},c=l`<${tl} scale=${r}>
-		<span>When it ran</span> <span>+ ${re(un(r))}</span>
-	<//>`;return[{title:"Child",style:"child",cell:f=>l`<${z$} child=${f} />${a(f)}`},{title:"Queue",style:"w9 large muted",cell:f=>f.queue},{title:o.length>0?c:"When it ran",style:"when medium",cell:a},
-{title:"Time",style:"number w7",cell:i}]}function z$({child:e}){let{state:t,job_state:n,reason:o,result:s}=e,[r,a]=Wa[t],i=l`<bdi>${e.key||e.id}</bdi>`;return l`<div class="with-badge">
-			${n?l`<a class="row" href=${Ge(e)}>${i}</a>`:l`<span class="gone">${i}</span>`}
-			<${ue} tone=${a}>${t==="open"&&n?xt[n]:r}<//>
+		${!$.data&&l`<${ne} of=${$} />`}
+		${y.length>0&&l`<${_e} label="Children" columns=${Yh(t,y)} rows=${y}
+			id=${C=>C.key} />`}
+		<${Nt} from=${i} total=${O} size=${yf} />
+	<//>`}function Kh({started_at:e,ended_at:t}){if(e)return{from:N(e),to:Math.max(N(e),t?N(t):lt())}}function Yh(e,t){let n=new Map(t.map(f=>[f,Kh(f)])),o=[...n.values()].filter(f=>f!==void 0),s=[e.started_at,
+e.ended_at].flatMap(f=>f?[{from:N(f),to:N(f)}]:[]),r=tl(o,s),a=f=>n.get(f)&&l`<${ir} scale=${r} of=${n.get(f)}
+		style=${f.ended_at?ja[f.state][1]:"accent open"} />`,i=f=>{let d=n.get(f);return d?f.ended_at?ae(un(d)):Oe(un(d)):de},c=l`<${nl} scale=${r}>
+		<span>When it ran</span> <span>+ ${ae(un(r))}</span>
+	<//>`;return[{title:"Child",style:"child",cell:f=>l`<${Zh} child=${f} />${a(f)}`},{title:"Queue",style:"w9 large muted",cell:f=>f.queue},{title:o.length>0?c:"When it ran",style:"when medium",cell:a},
+{title:"Time",style:"number w7",cell:i}]}function Zh({child:e}){let{state:t,job_state:n,reason:o,result:s}=e,[r,a]=ja[t],i=l`<bdi>${e.key||e.id}</bdi>`;return l`<div class="with-badge">
+			${n?l`<a class="row" href=${Be(e)}>${i}</a>`:l`<span class="gone">${i}</span>`}
+			<${fe} tone=${a}>${t==="open"&&n?xt[n]:r}<//>
 		</div>
-		${o&&l`<p class="remark bad">${is(o)}</p>`}
+		${o&&l`<p class="remark bad">${cs(o)}</p>`}
 		${s&&s!=="null"&&l`
-			<${Da} step=${{kind:"children",name:e.key}} text=${s} />
+			<${Ba} step=${{kind:"children",name:e.key}} text=${s} />
 		`}
-		${!n&&l`<p class="muted">Its job is no longer kept.</p>`}`}function V$({path:e,name:t,failed:n}){let o=async()=>{let{count:s}=await we("POST",`${e}/retry`,{name:t}),r=s<n?` ${M(n-s)} had no failed j\
-ob, or a unique key that is taken.`:"";return{text:`Retried ${Ao(s,"failed")}.${r}`,bad:s===0}};return l`<${tt} verb="Retry ${Ao(n,"failed")}" style="small primary" act=${o} />`}function hf({state:e,attempts:t,awaits:n,last_attempt:o,history:s}){if(e!=="delayed")return xt[e];if(n&&Xt(n))return"Backing off";if(n)return n.kind==="sleep"?"Sleeping":"Waiting";let r=o??s?.at(-1);return r?.
-outcome==="postponed"?"Waiting":r||t>0?"Backing off":"Scheduled"}function co({label:e,of:t,style:n,...o}){return Xe()?l`<button class=${n} aria-label="${e} ${t}" onClick=${()=>Hn(r=>l`<${U$} ...${o} close=${r} />`)}>${e}</button>`:null}function U$({title:e,verb:t,act:n,
-children:o,close:s}){let[r,a]=B(!1),[i,c]=B("");async function f(d){if(d.preventDefault(),r)return;let m=d.target,$=Object.fromEntries([...new FormData(m)].map(([h,_])=>[h,String(_).trim()]));a(!0);try{
-let h=await n($);ao(typeof h=="string"?{text:h}:h),m.isConnected&&s()}catch(h){let _=Oe(ot(h).message);m.isConnected?c(_):ao({text:_,bad:!0})}a(!1),ro()}return l`<form onSubmit=${f}>
+		${!n&&l`<p class="muted">Its job is no longer kept.</p>`}`}function Xh({path:e,name:t,failed:n}){let o=async()=>{let{count:s}=await $e("POST",`${e}/retry`,{name:t}),r=s<n?` ${M(n-s)} had no failed j\
+ob, or a unique key that is taken.`:"";return{text:`Retried ${Ro(s,"failed")}.${r}`,bad:s===0}};return l`<${Je} verb="Retry ${Ro(n,"failed")}" style="small primary" act=${o} />`}var sl=({state:e,waits_for:t})=>e==="delayed"&&!!t;function kf({state:e,attempts:t,awaits:n,last_attempt:o,history:s,waits_for:r}){if(e!=="delayed")return xt[e];if(r)return r==="name_pause"?"Paused":"\
+Waiting";if(n&&Xt(n))return"Backing off";if(n)return n.kind==="sleep"?"Sleeping":"Waiting";let a=o??s?.at(-1);return a?.outcome==="postponed"?"Waiting":a||t>0?"Backing off":"Scheduled"}function qn({label:e,of:t,style:n,...o}){return We()?l`<button class=${n} aria-label="${e} ${t}" onClick=${()=>Vn(r=>l`<${eg} ...${o} close=${r} />`)}>${e}</button>`:null}function eg({title:e,verb:t,act:n,
+children:o,close:s}){let[r,a]=j(!1),[i,c]=j("");async function f(d){if(d.preventDefault(),r)return;let m=d.target,h=Object.fromEntries([...new FormData(m)].map(([$,w])=>[$,String(w).trim()]));a(!0);try{
+let $=await n(h);io(typeof $=="string"?{text:$}:$),m.isConnected&&s()}catch($){let w=Me(rt($).message);m.isConnected?c(w):io({text:w,bad:!0})}a(!1),lo()}return l`<form onSubmit=${f}>
 		<h2 id="question">${e}</h2>
 		${o}
-		${i&&l`<div role="alert"><${Q} tone="bad">${i}<//></div>`}
+		${i&&l`<div role="alert"><${U} tone="bad">${i}<//></div>`}
 		<div class="actions">
 			<button type="button" onClick=${s}>Cancel</button>
 			<button class="primary" aria-disabled=${r}>${t}</button>
 		</div>
-	</form>`}function Un({label:e,children:t}){return l`<label class="field"><span>${e}</span>${t}</label>`}var J$=[60,300,900,3600,4*3600,12*3600,86400,7*86400];function ir(){let[e,t]=B("900");return l`<${Un} label="How long">
-		<select name="for" value=${e} onChange=${o=>t(o.currentTarget.value)}>
-			${J$.map(o=>l`<option value=${o}>${Ne(o)}</option>`)}
+	</form>`}function wn({label:e,children:t}){return l`<label class="field"><span>${e}</span>${t}</label>`}var tg=[60,300,900,3600,4*3600,12*3600,86400,7*86400];function Fo({endless:e}){let[t,n]=j(e?"0":
+"900");return l`<${wn} label="How long">
+		<select name="for" value=${t} onChange=${s=>n(s.currentTarget.value)}>
+			${e&&l`<option value="0">Until it is resumed</option>`}
+			${tg.map(s=>l`<option value=${s}>${Oe(s)}</option>`)}
 		</select>
-	<//>`}function $f({state:e,stopping:t,awaits:n,step_count:o}){return o!==void 0&&e!=="completed"&&!t&&n?.kind!=="children"}function Ha({job:{id:e,queue:t,awaits:n},label:o,style:s}){let r=n?.kind==="signal"?
-n.name:"";async function a({name:i,value:c}){let f=i===r.replace(/[\r\n]/g,"").trim()?r:i,d=await we("POST",ie("queues",t,"signals"),G$(e,f,c));return d.duplicate?`The job has the signal \u201C${f}\u201D a\
-lready, and keeps its first value.`:d.woken?`The signal \u201C${f}\u201D has woken the job.`:`The job does not wait for \u201C${f}\u201D now. It keeps the signal until it does.`}return l`<${co} label=${o} of="to job ${e}" style=${s} title="Signal job ${e}"
+	<//>`}function xf({state:e,stopping:t,awaits:n,step_count:o}){return o!==void 0&&e!=="completed"&&!t&&n?.kind!=="children"}function Va({job:{id:e,queue:t,awaits:n},label:o,style:s}){let r=n?.kind==="signal"?
+n.name:"";async function a({name:i,value:c}){let f=i===r.replace(/[\r\n]/g,"").trim()?r:i,d=await $e("POST",oe("queues",t,"signals"),ng(e,f,c));return d.duplicate?`The job has the signal \u201C${f}\u201D a\
+lready, and keeps its first value.`:d.woken?`The signal \u201C${f}\u201D has woken the job.`:`The job does not wait for \u201C${f}\u201D now. It keeps the signal until it does.`}return l`<${qn} label=${o} of="to job ${e}" style=${s} title="Signal job ${e}"
 			verb="Send" act=${a}>
-		<${Un} label="Name">
+		<${wn} label="Name">
 			<input name="name" required defaultValue=${r} autocomplete="off" autocapitalize="off" />
 		<//>
-		<${Un} label="Value as JSON (optional)">
+		<${wn} label="Value as JSON (optional)">
 			<textarea name="value" rows="3" placeholder="true" spellcheck=${!1} autocapitalize="off"></textarea>
 		<//>
 		<p class="muted">The first signal of a name counts. It cannot be taken back.</p>
-	<//>`}function G$(e,t,n){let o=n||"true";try{JSON.parse(o)}catch{throw new In(400,'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.')}return`{"job":${JSON.stringify(e)},"name":${JSON.
-stringify(t)},"value":${o}}`}function ja({steps:e,step_count:t=0}){return e?tr(e).length>0||e.some(n=>n.children):t>0}function gf({job:e,retry:t,style:n}){let{id:o,steps:s}=e,r=Tu(tr(s??[])),a=r?l`<bdi>${r}</bdi>`:
-"all that it has finished",i=sr(e)?"Retry with failed children\u2026":"Retry\u2026",c=s?.some(f=>f.children)?"All children and other jobs":"Jobs";return l`<${co} label=${i} of="job ${o}" style=${n} title="Retry job ${o}?" verb="Retry"
+	<//>`}function ng(e,t,n){let o=n||"true";try{JSON.parse(o)}catch{throw new Hn(400,'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.')}return`{"job":${JSON.stringify(e)},"name":${JSON.
+stringify(t)},"value":${o}}`}function Ua({steps:e,step_count:t=0}){return e?nr(e).length>0||e.some(n=>n.children):t>0}function Sf({job:e,retry:t,style:n}){let{id:o,steps:s}=e,r=Nu(nr(s??[])),a=r?l`<bdi>${r}</bdi>`:
+"all that it has finished",i=rr(e)?"Retry with failed children\u2026":"Retry\u2026",c=s?.some(f=>f.children)?"All children and other jobs":"Jobs";return l`<${qn} label=${i} of="job ${o}" style=${n} title="Retry job ${o}?" verb="Retry"
 			act=${f=>t(f.route)}>
 		<div class="options" role="radiogroup" aria-label="Where it begins">
 			<label class="option">
 				<input type="radio" name="route" value="retry" defaultChecked />
 				<b>From the failed step</b>
 				<span class="muted">
-					It skips ${a}. The step that failed runs again, and then the rest. ${ef(e)}
+					It skips ${a}. The step that failed runs again, and then the rest. ${cf(e)}
 				</span>
 			</label>
 			<label class="option">
@@ -574,56 +582,56 @@ stringify(t)},"value":${o}}`}function ja({steps:e,step_count:t=0}){return e?tr(e
 				</span>
 			</label>
 		</div>
-	<//>`}function bf({kind:e,name:t}){let n=Xt({kind:e,name:t});return n?["End the back-off now?",`The step \u201C${n.step}\u201D gets its next try.`,"Cancel"]:e==="sleep"?["End the sleep now?",`The sle\
-ep \u201C${t}\u201D ends, and the job goes on.`,"Cancel"]:["Time out the wait now?",`The wait for \u201C${t}\u201D times out. The job goes on without that signal, and refuses it if it comes.`,"Cancel"]}var Q$={ready:"calm",delayed:"calm",reserved:"accent",failed:"bad",completed:"good"};function ol({job:e}){let{state:t,stopping:n,stopped:o,worker:s}=e;return n||o?l`<${ue} tone="warn">${o?"Stopped":"S\
-topping"}<//>`:hs(s)?l`<${ue} tone="calm">Starting<//>`:l`<${ue} tone=${Q$[t]}>${hf(e)}<//>`}function _f({job:e,onGone:t}){let{id:n,queue:o,stopped:s}=e,r=async()=>(t(Ge(await we("POST",ie("queues",o,
+	<//>`}function Tf({kind:e,name:t}){let n=Xt({kind:e,name:t});return n?["End the back-off now?",`The step \u201C${n.step}\u201D gets its next try.`,"Cancel"]:e==="sleep"?["End the sleep now?",`The sle\
+ep \u201C${t}\u201D ends, and the job goes on.`,"Cancel"]:["Time out the wait now?",`The wait for \u201C${t}\u201D times out. The job goes on without that signal, and refuses it if it comes.`,"Cancel"]}var og={ready:"calm",delayed:"calm",reserved:"accent",failed:"bad",completed:"good"};function rl({job:e}){let{state:t,stopping:n,stopped:o,worker:s}=e;return n||o?l`<${fe} tone="warn">${o?"Stopped":"S\
+topping"}<//>`:hs(s)?l`<${fe} tone="calm">Starting<//>`:l`<${fe} tone=${og[t]}>${kf(e)}<//>`}function Of({job:e,onGone:t}){let{id:n,queue:o,stopped:s}=e,r=async()=>(t(Be(await $e("POST",oe("queues",o,
 "jobs",n,"rerun")))),{text:"It runs again, as a new job."}),a=s?"It starts from the beginning, and repeats what it did before it was stopped.":"It is completed, and will do all its work a second time.\
- It also counts again for a batch or a chain.",i=ja(e)?" All its steps run again, and push their jobs again. It keeps its signals.":"";return l`<${tt} verb="Run again" act=${r} ask=${[`Run job ${n} ag\
-ain?`,a+i,"Cancel"]} />`}function sl({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,c=r==="reserved"&&No(e.worker),f=Xu(e)>0,d=async(V="retry")=>{let F=await we("POST",ie("q\
-ueues",s,"failed",o,V));return n?.(Ge(F)),{text:"Retried as a new job.",href:n?void 0:Ge(F)}},m=async()=>{let V={time_out_waits:i?.kind==="signal"};return await we("POST",ie("queues",s,"jobs",o,"run"),
-V),{text:"The job is ready, and runs when a worker is free."}},$=async()=>(await we("DELETE",ie("queues",s,r==="failed"?"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${Aa(c)}`:""}`}:
-(n?.(),{text:f?"Deleted the job. Its unfinished children are being cancelled.":"Deleted the job."}),h=t?`job ${o}`:void 0,_=t?"small":"primary",x=r==="reserved"?"Stop":"Delete",v=c?`It is not tried ag\
-ain. ${Aa(c)}`:"It is interrupted, and not tried again.",O=r==="reserved"?v:"This cannot be undone.",k=ja(e)?l`<${gf} job=${e} style=${_} retry=${d} />`:l`<${tt} verb="Retry" of=${h} style=${_} act=${d} />`,
-P=i?.kind==="signal",S=r==="delayed"&&i?.kind!=="children"&&!(P&&t);return l`${r==="failed"&&k}
-		${P&&l`<${Ha} job=${e} label=${t?"Signal\u2026":"Send a signal\u2026"} style=${_} />`}
-		${S&&l`<${tt} verb=${P?"Time out the wait":"Run now"} of=${h}
-			style=${P?"":_} act=${m} ask=${i?bf(i):void 0} />`}
-		${!P&&!t&&$f(e)&&l`<${Ha} job=${e} label="Send a signal…" />`}
-		${c&&!t&&l`<${Zr} job=${e} worker=${c} />`}
+ It also counts again for a batch or a chain.",i=Ua(e)?" All its steps run again, and push their jobs again. It keeps its signals.":"";return l`<${Je} verb="Run again" act=${r} ask=${[`Run job ${n} ag\
+ain?`,a+i,"Cancel"]} />`}function ll({job:e,inRow:t,onGone:n}){let{id:o,queue:s,state:r,stopping:a,awaits:i}=e,c=r==="reserved"&&Ao(e.worker),f=af(e)>0,d=async(V="retry")=>{let q=await $e("POST",oe("q\
+ueues",s,"failed",o,V));return n?.(Be(q)),{text:"Retried as a new job.",href:n?void 0:Be(q)}},m=async()=>{let V={time_out_waits:i?.kind==="signal"};return await $e("POST",oe("queues",s,"jobs",o,"run"),
+V),e.predecessor?{text:"The job is due, and runs once the job before it has ended."}:{text:"The job is ready, and runs when a worker is free."}},h=async()=>(await $e("DELETE",oe("queues",s,r==="failed"?
+"failed":"jobs",o))).stopping?{text:`The job was asked to stop.${c?` ${Fa(c)}`:""}`}:(n?.(),{text:f?"Deleted the job. Its unfinished children are being cancelled.":"Deleted the job."}),$=t?`job ${o}`:
+void 0,w=t?"small":"primary",y=r==="reserved"?"Stop":"Delete",k=c?`It is not tried again. ${Fa(c)}`:"It is interrupted, and not tried again.",O=r==="reserved"?k:"This cannot be undone.",x=Ua(e)?l`<${Sf} job=${e} style=${w} retry=${d} />`:
+l`<${Je} verb="Retry" of=${$} style=${w} act=${d} />`,C=i?.kind==="signal",S=r==="delayed"&&!sl(e)&&i?.kind!=="children"&&!(C&&t);return l`${r==="failed"&&x}
+		${C&&l`<${Va} job=${e} label=${t?"Signal\u2026":"Send a signal\u2026"} style=${w} />`}
+		${S&&l`<${Je} verb=${C?"Time out the wait":"Run now"} of=${$}
+			style=${C?"":w} act=${m} ask=${i?Tf(i):void 0} />`}
+		${!C&&!t&&xf(e)&&l`<${Va} job=${e} label="Send a signal…" />`}
+		${c&&!t&&l`<${Xr} job=${e} worker=${c} />`}
 		${r!=="completed"&&!a&&l`
-			<${tt} verb=${f?`${x} and cancel children`:x} of=${h} style=${t?"plain":""}
-					act=${$} ask=${[`${x} job ${o}?`,`${O} ${tf(e)}`]}>
+			<${Je} verb=${f?`${y} and cancel children`:y} of=${$} style=${t?"plain":""}
+					act=${h} ask=${[`${y} job ${o}?`,`${O} ${uf(e)}`]}>
 				${t?l`<${zt} name="delete" />`:void 0}
 			<//>
-		`}`}var K$=262144,wf=String.raw`"((?:[^"\\]+|\\u\w{4}|\\[^u])*)`,Y$=new RegExp(String.raw`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":${wf}`),Z$=new RegExp(String.raw`^\{"messenger":1,"(php|body|base64)":${wf}`),
-X$=new RegExp("^(?:connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|\
-maxExceptions|pogodHandle)$"),eg=/^Illuminate\\.*\\SendQueued(Mailable|Notifications)$/,tg=/^\{"message":\{.*"(textCharset|htmlTemplate)":/,ng=new Map([["Symfony\\Component\\Mime\\Email",["text","","h\
-tml","","attachments"]],["Symfony\\Bridge\\Twig\\Mime\\TemplatedEmail",["htmlTemplate","textTemplate","context"]]]);function Ua(e){let t=e.slice(0,K$),n=Y$.exec(t)?.[1];if(n)return rg(za(n));let[,o,s=""]=Z$.
-exec(t)??[];if(s.startsWith("TzozNjpc"))return{kind:"literal",text:"binary",heading:[]};if(o==="body")return sg(za(s));let r=Vn(Pa(za(s)),"message");return r?.text!=="Symfony\\Component\\Mailer\\Messenge\
-r\\SendEmailMessage"?r:cg(Vn(r,"message")??r)}function yf(e,t=[]){let n=Ua(e);return n?.heading?ds(Ja(og(n.heading,t))):n?ds(n):e.startsWith('{"messenger":1,')?"":ds(io(e))}var vf=e=>e.filter(([t,n])=>/^(to|cc|bcc|subject)$/.
-test(t)||kf(n));function og(e,t){let n=t.filter(o=>o.startsWith("to:")).map(o=>o.slice(3));return n.length===0||e.some(([o])=>o==="to")?e:[["to",{kind:"string",text:n.join(", ")}],...e]}var sg=e=>tg.test(
-e)?{...io(e),heading:[]}:io(e),za=e=>Vn(io(`["${e}"]`),"0")?.text??"",Ja=e=>({kind:"object",text:"",members:e}),Va=(e=[])=>e.filter(([,{kind:t,text:n,members:o}])=>t==="literal"?n!=="null":n!==""||o?.
-length!==0);function rg(e){if(e.startsWith("eyJpdiI6"))return{kind:"literal",text:"encrypted"};let t=Pa(e);if(!t?.members)return;let n=ig(t),o=Ja(n.map(([s,r])=>[s,lg(r)]));return eg.test(t.text)?{...o,
-heading:vf(n)}:o}var kf=({kind:e,text:t})=>e==="object"&&t.endsWith("\\ModelIdentifier"),lg=e=>kf(e)?{kind:"literal",text:Ys(e)}:e,ag=([e,{text:t}])=>X$.test(e)||e==="job"&&t==="null";function ig(e){let{
-text:t,members:n=[]}=e,o=s=>Va(Vn(e,s)?.members);switch(t){case"Illuminate\\Mail\\SendQueuedMailable":return o("mailable");case"Illuminate\\Broadcasting\\BroadcastEvent":return o("event");case"Illumin\
+		`}`}var sg=262144,Mf=String.raw`"((?:[^"\\]+|\\u\w{4}|\\[^u])*)`,rg=new RegExp(String.raw`^\{"uuid":.*?"data":\{"commandName":"[^"]*","command":${Mf}`),lg=new RegExp(String.raw`^\{"messenger":1,"(php|body|base64)":${Mf}`),
+ag=new RegExp("^(?:connection|queue|delay|afterCommit|middleware|chained|chain(?:Connection|Queue|CatchCallbacks)|batchId|messageGroup|deduplicator|debounceOwner|uniqueLockOwner|tries|timeout|backoff|\
+maxExceptions|pogodHandle)$"),ig=/^Illuminate\\.*\\SendQueued(Mailable|Notifications)$/,cg=/^\{"message":\{.*"(textCharset|htmlTemplate)":/,ug=new Map([["Symfony\\Component\\Mime\\Email",["text","","h\
+tml","","attachments"]],["Symfony\\Bridge\\Twig\\Mime\\TemplatedEmail",["htmlTemplate","textTemplate","context"]]]);function Qa(e){let t=e.slice(0,sg),n=rg.exec(t)?.[1];if(n)return pg(Ja(n));let[,o,s=""]=lg.
+exec(t)??[];if(s.startsWith("TzozNjpc"))return{kind:"literal",text:"binary",heading:[]};if(o==="body")return dg(Ja(s));let r=Jn(Aa(Ja(s)),"message");return r?.text!=="Symfony\\Component\\Mailer\\Messenge\
+r\\SendEmailMessage"?r:gg(Jn(r,"message")??r)}function Pf(e,t=[]){let n=Qa(e);return n?.heading?ps(Ka(fg(n.heading,t))):n?ps(n):e.startsWith('{"messenger":1,')?"":ps(co(e))}var Cf=e=>e.filter(([t,n])=>/^(to|cc|bcc|subject)$/.
+test(t)||Nf(n));function fg(e,t){let n=t.filter(o=>o.startsWith("to:")).map(o=>o.slice(3));return n.length===0||e.some(([o])=>o==="to")?e:[["to",{kind:"string",text:n.join(", ")}],...e]}var dg=e=>cg.test(
+e)?{...co(e),heading:[]}:co(e),Ja=e=>Jn(co(`["${e}"]`),"0")?.text??"",Ka=e=>({kind:"object",text:"",members:e}),Ga=(e=[])=>e.filter(([,{kind:t,text:n,members:o}])=>t==="literal"?n!=="null":n!==""||o?.
+length!==0);function pg(e){if(e.startsWith("eyJpdiI6"))return{kind:"literal",text:"encrypted"};let t=Aa(e);if(!t?.members)return;let n=hg(t),o=Ka(n.map(([s,r])=>[s,mg(r)]));return ig.test(t.text)?{...o,
+heading:Cf(n)}:o}var Nf=({kind:e,text:t})=>e==="object"&&t.endsWith("\\ModelIdentifier"),mg=e=>Nf(e)?{kind:"literal",text:Zs(e)}:e,$g=([e,{text:t}])=>ag.test(e)||e==="job"&&t==="null";function hg(e){let{
+text:t,members:n=[]}=e,o=s=>Ga(Jn(e,s)?.members);switch(t){case"Illuminate\\Mail\\SendQueuedMailable":return o("mailable");case"Illuminate\\Broadcasting\\BroadcastEvent":return o("event");case"Illumin\
 ate\\Notifications\\SendQueuedNotifications":return[...o("notification"),...n.filter(([s])=>/^(notifiables|channels)$/.test(s))];case"Illuminate\\Events\\CallQueuedListener":{let s=o("data");return s.
-length===1&&s[0][1].members?Va(s[0][1].members):s}}return n.filter(s=>!ag(s))}function cg(e){let n=(Vn(xf(e),"headers")?.members??[]).map(([a,i])=>[a,{kind:"string",text:Sf(i).join(", ")}]),o=ng.get(e.
-text),s=o?Va(e.members).map(([a,i])=>[o[Number(a)],i]):[["message",e]],r=vf(n).filter(([,{text:a}])=>a);return{...Ja([...n,...s.filter(([a])=>a)]),heading:r}}function xf(e){let t=Vn(e,"0");if(t?.text===
-"Symfony\\Component\\Mime\\Header\\Headers")return t;let n=e.members?.findLast(([,{kind:o}])=>o==="list");return n&&xf(n[1])}function Sf({members:e=[]}){return e.flatMap(([t,n])=>n.kind==="string"&&/^(value|address|date|\d+)$/.
-test(t)?[n.text]:Sf(n))}function Tf({job:{payload:e,payload_bytes:t},kept:n}){let[o,s]=B(!1),[r,a]=B(!1),i=je(()=>Ua(e),[e]),c=je(()=>i&&!r?i:io(e),[e,r]),f=l`${n<t?`the first ${Yt(n)} of ${Yt(t)}`:Yt(t)}
+length===1&&s[0][1].members?Ga(s[0][1].members):s}}return n.filter(s=>!$g(s))}function gg(e){let n=(Jn(Ef(e),"headers")?.members??[]).map(([a,i])=>[a,{kind:"string",text:Af(i).join(", ")}]),o=ug.get(e.
+text),s=o?Ga(e.members).map(([a,i])=>[o[Number(a)],i]):[["message",e]],r=Cf(n).filter(([,{text:a}])=>a);return{...Ka([...n,...s.filter(([a])=>a)]),heading:r}}function Ef(e){let t=Jn(e,"0");if(t?.text===
+"Symfony\\Component\\Mime\\Header\\Headers")return t;let n=e.members?.findLast(([,{kind:o}])=>o==="list");return n&&Ef(n[1])}function Af({members:e=[]}){return e.flatMap(([t,n])=>n.kind==="string"&&/^(value|address|date|\d+)$/.
+test(t)?[n.text]:Af(n))}function Rf({job:{payload:e,payload_bytes:t},kept:n}){let[o,s]=j(!1),[r,a]=j(!1),i=Ve(()=>Qa(e),[e]),c=Ve(()=>i&&!r?i:co(e),[e,r]),f=l`${n<t?`the first ${Yt(n)} of ${Yt(t)}`:Yt(t)}
 		${i&&!o&&l`
 			<button class="link" onClick=${()=>a(!r)}>${r?"Job data":"Whole payload"}</button>
 		`}
 		<button class="link" onClick=${()=>s(!o)}>${o?"Show as a tree":"Show as text"}</button>`;return l`<${L} title="Payload" aside=${f}>
-		${n<t&&l`<${Q} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
-		${o?l`<${Eo} label="Payload">${e}<//>`:l`<div class="tree"><${Lo} key=${r} value=${c} /></div>`}
-	<//>`}function Of({text:e}){let t=je(()=>zr(e),[e]);return l`<${L} title="Result">
-		${Xs(e)?l`<p class="inside muted">It is encrypted. Only the application can read it.</p>`:l`<div class="tree"><${Lo} value=${t} /></div>`}
-	<//>`}function Mf({job:{queue:e,id:t,worker:n},take:o}){if(hs(n))return null;let s=ie("queues",e,"jobs",t),r=!!No(n);return l`<div class="running">
-		<${mg} path="${s}/output" remote=${r} />
-		${!r&&l`<${ug} path="${s}/stack" take=${o} />`}
-	</div>`}function Ga(){return l`<p class="muted">Nothing was logged to pogod.</p>`}function ug({path:e,take:t}){let[n,o]=B(Number(t)),[s,r]=B({request:0});It(()=>{if(n===0)return;let $=new AbortController;
-return Cn(e,$.signal).then(h=>r({request:n,stack:h}),h=>$.signal.aborted||r({request:n,problem:ot(h).message})),()=>$.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,f=i??a?.unavailable,m=l`<button class="small" aria-disabled=${c} onClick=${()=>c||
+		${n<t&&l`<${U} tone="calm">The rest was not kept, so this job cannot run again as it is.<//>`}
+		${o?l`<${No} label="Payload">${e}<//>`:l`<div class="tree"><${Lo} key=${r} value=${c} /></div>`}
+	<//>`}function Lf({text:e}){let t=Ve(()=>Vr(e),[e]);return l`<${L} title="Result">
+		${er(e)?l`<p class="inside muted">It is encrypted. Only the application can read it.</p>`:l`<div class="tree"><${Lo} value=${t} /></div>`}
+	<//>`}function qf({job:{queue:e,id:t,worker:n},take:o}){if(hs(n))return null;let s=oe("queues",e,"jobs",t),r=!!Ao(n);return l`<div class="running">
+		<${vg} path="${s}/output" remote=${r} />
+		${!r&&l`<${bg} path="${s}/stack" take=${o} />`}
+	</div>`}function Ya(){return l`<p class="muted">Nothing was logged to pogod.</p>`}function bg({path:e,take:t}){let[n,o]=j(Number(t)),[s,r]=j({request:0});It(()=>{if(n===0)return;let h=new AbortController;
+return Nn(e,h.signal).then($=>r({request:n,stack:$}),$=>h.signal.aborted||r({request:n,problem:rt($).message})),()=>h.abort()},[e,n]);let{stack:a,problem:i}=s,c=s.request!==n,f=i??a?.unavailable,m=l`<button class="small" aria-disabled=${c} onClick=${()=>c||
 o(n+1)}>
 		${s.request===0?"Show the stack":"Look again"}
 	</button>`;return l`<${L} title="Where it is now" aside=${m}>
@@ -631,1142 +639,1178 @@ o(n+1)}>
 			${s.request===0&&l`<p class="muted">
 				${c?"Asking its process\u2026":"Its PHP stack shows the line. The job is not disturbed."}
 			</p>`}
-			${f&&l`<${Q} tone="warn">There is no stack: ${f}.<//>`}
-			${a&&!f&&l`<${fg} stack=${a} />`}
+			${f&&l`<${U} tone="warn">There is no stack: ${f}.<//>`}
+			${a&&!f&&l`<${_g} stack=${a} />`}
 		</div>
-		${a&&!f&&l`<${dg} stack=${a} />`}
-	<//>`}var Cf=({file:e})=>e!==""&&!e.includes("/vendor/");function fg({stack:{frames:e,at:t,approximate:n}}){let o=e.find(Cf)??e.find(({file:r})=>r),s=o&&l`${o===e[0]?" at ":", called from "}
+		${a&&!f&&l`<${wg} stack=${a} />`}
+	<//>`}var Ff=({file:e})=>e!==""&&!e.includes("/vendor/");function _g({stack:{frames:e,at:t,approximate:n}}){let o=e.find(Ff)??e.find(({file:r})=>r),s=o&&l`${o===e[0]?" at ":", called from "}
 		<b><bdi>${o.file.split("/").at(-1)}</bdi>, line ${o.line}</b>`;return l`<p class="place">In <code>${e[0].function}</code>${s}</p>
-		<p class="muted">Seen <${fe} at=${t} />.${n&&" The job may be further on than this line."}</p>`}function dg({stack:{frames:e,cut:t}}){return l`<div class="inside"><div class="frames" tabindex="0" role="group" aria-label="Stack">
+		<p class="muted">Seen <${ie} at=${t} />.${n&&" The job may be further on than this line."}</p>`}function wg({stack:{frames:e,cut:t}}){return l`<div class="inside"><div class="frames" tabindex="0" role="group" aria-label="Stack">
 		<ol>
-			${e.map(n=>l`<li class=${Cf(n)?"own":""}>
+			${e.map(n=>l`<li class=${Ff(n)?"own":""}>
 				<bdi>${n.function}</bdi>
 				${n.file&&l`<bdi class="muted">${n.file}:${n.line}</bdi>`}
 			</li>`)}
 		</ol>
 		${t&&l`<p class="muted">The outer frames are left out.</p>`}
-	</div></div>`}var pg=8;function mg({path:e,remote:t}){let{data:n,problem:o}=j(e,$e),s=n?.output.replace(/\x1b\[[\d;]*m/g,"").trimEnd(),r=pe(null),a=pe(!0);xe(()=>{a.current&&r.current?.scrollTo(0,r.current.
-scrollHeight)},[s]);let i=()=>{let{scrollHeight:m=0,scrollTop:$=0,clientHeight:h=0}=r.current??{};a.current=m-$-h<pg},c=!(t&&n?.running)&&n?.unavailable,f=n?c&&`No output can be shown: ${c}`:o?.message,
-d=f?l`<p class="muted">${Oe(f)}</p>`:n&&l`<${Ga} />`;return l`<${L} title="Output so far"><div class="inside">
+	</div></div>`}var yg=8;function vg({path:e,remote:t}){let{data:n,problem:o}=B(e,ge),s=n?.output.replace(/\x1b\[[\d;]*m/g,"").trimEnd(),r=ue(null),a=ue(!0);xe(()=>{a.current&&r.current?.scrollTo(0,r.current.
+scrollHeight)},[s]);let i=()=>{let{scrollHeight:m=0,scrollTop:h=0,clientHeight:$=0}=r.current??{};a.current=m-h-$<yg},c=!(t&&n?.running)&&n?.unavailable,f=n?c&&`No output can be shown: ${c}`:o?.message,
+d=f?l`<p class="muted">${Me(f)}</p>`:n&&l`<${Ya} />`;return l`<${L} title="Output so far"><div class="inside">
 		${s?l`<pre ref=${r} onScroll=${i} tabindex="0" role="group"
 				aria-label="Output so far">${s}</pre>`:d}
-	</div><//>`}function Pf({job:e}){let t=uf(e,st());if(t.length===0)return null;let[n,o]=[t.filter(Fo),t.filter(i=>!Fo(i))],s=n.filter(i=>i.unsure),r=el(n.filter(i=>!i.unsure),o,s),[a]=Ia(t);return l`<${L} title="Steps"><div class="bars">
+	</div><//>`}function Df({job:e}){let t=bf(e,lt());if(t.length===0)return null;let[n,o]=[t.filter(qo),t.filter(i=>!qo(i))],s=n.filter(i=>i.unsure),r=tl(n.filter(i=>!i.unsure),o,s),[a]=Ha(t);return l`<${L} title="Steps"><div class="bars">
 		${n.length>1&&l`<p class="longest">
 			<span class="muted">Longest: </span>
-			${a.name?l`<${Rt} name=${a.name} />`:l`<${Nf} of=${a} />`}
-			<span>, </span><b>${Rf(a)}</b>
+			${a.name?l`<${Et} name=${a.name} />`:l`<${Bf} of=${a} />`}
+			<span>, </span><b>${Wf(a)}</b>
 		</p>`}
-		<${tl} scale=${r}><span>${Se(r.from)}</span> <span>+ ${re(un(r))}</span><//>
+		<${nl} scale=${r}><span>${Se(r.from)}</span> <span>+ ${ae(un(r))}</span><//>
 		<ol aria-label="Steps">
-			${ff(t).map(i=>l`
-				<${i.length>1?hg:Ef} key=${i[0].key} spans=${i} span=${i[0]} scale=${r} />
+			${_f(t).map(i=>l`
+				<${i.length>1?kg:If} key=${i[0].key} spans=${i} span=${i[0]} scale=${r} />
 			`)}
 		</ol>
 		<p class="muted key-to-bars">
 			${r.shortened.length>0&&"Where the line is dotted, time is drawn shorter. "}
 			${s.length>0&&"A time with \u201Cup to\u201D includes the wait for a worker."}
 		</p>
-	</div><//>`}function Ef({span:e,scale:t}){let n=[$g(e),!Fo(e)&&"idle",e.open&&"open"].filter(Boolean).join(" ");return l`<li class="span">
-		<span class="what"><${Nf} of=${e} /></span>
-		<${ar} scale=${t} of=${e} style=${n} />
-		<span class="took">${Rf(e)}</span>
-	</li>`}function hg({spans:e,scale:t}){let[n,o]=B(!1),s={from:e[0].from,to:Math.max(...e.map(({to:r})=>r))};return l`<li class="span">
+	</div><//>`}function If({span:e,scale:t}){let n=[xg(e),!qo(e)&&"idle",e.open&&"open"].filter(Boolean).join(" ");return l`<li class="span">
+		<span class="what"><${Bf} of=${e} /></span>
+		<${ir} scale=${t} of=${e} style=${n} />
+		<span class="took">${Wf(e)}</span>
+	</li>`}function kg({spans:e,scale:t}){let[n,o]=j(!1),s={from:e[0].from,to:Math.max(...e.map(({to:r})=>r))};return l`<li class="span">
 			<span class="what">
 				<button class="link" aria-expanded=${n} onClick=${()=>o(!n)}>
-					${n?"Fold":"Unfold"} ${H(e.length,"step")}
+					${n?"Fold":"Unfold"} ${W(e.length,"step")}
 				</button>
 			</span>
-			<${ar} scale=${t} of=${s} style="calm many" />
-			<span class="took muted">${re(un(s))} in all</span>
+			<${ir} scale=${t} of=${s} style="calm many" />
+			<span class="took muted">${ae(un(s))} in all</span>
 		</li>
-		${n&&e.map(r=>l`<${Ef} key=${r.key} span=${r} scale=${t} />`)}`}function $g(e){return e.failed?"bad":e.open?"accent":e.step?.timed_out?"warn":Fo(e)?"good":"calm"}function Rf(e){let{kind:t,open:n,unsure:o,
-step:s,from:r}=e;if(t==="signal"&&!s?.started_at)return"no wait";if(!n)return`${o?"up to ":""}${re(o?un(e)||.001:un(e))}`;let a=(t==="sleep"||t==="backoff")&&s?.until;return`${Ne(un(e))} ${a?`of ${re(
-E(a)-r)}`:"so far"}`}function Nf({of:{kind:e,name:t,step:n,attempt:o}}){let s=l`<${Rt} name=${t} />`,r=i=>l`${s} <span class="muted">${i}</span>`;if(e==="running")return l`<b>Running now</b>`;if(o){let[
-i]=ps(ms(o));return t?r(`threw in attempt ${o.attempt}`):l`<b>Attempt ${o.attempt}</b> <span class="muted">${i}</span>`}if(n?.children){let i=_e({step:t,state:"",from:""});return r(l`<a href=${i}>children: ${bs(
-n.children)}</a>`)}if(e==="signal")return r(n?.timed_out?"signal, timed out":"signal");if(e!=="step")return r(e==="sleep"?"sleep":"back-off");let a=n&&Xt(n);return a?r(`try ${a.number} failed`):s}var gg=65536,bg=262144,_g=256;function Af({payload:e,state:t,progress:n,result:o="",steps:s=[]}){return e.length+o.length>gg?t==="reserved"&&n?Te:lt*4:s.reduce((a,i)=>a+_g+(i.result?.length??0),0)<=bg?
-$e:t==="ready"||t==="reserved"?Te:lt}function Lf({params:e}){let{queue:t="",id:n="",stack:o}=e,[s,r]=B($e),a=j(ie("queues",t,"jobs",n),s),i=fs(),{data:c,problem:f}=a,d=je(()=>new Blob([c?.payload??""]).
-size,[c?.payload]);if(c&&Af(c)!==s&&r(Af(c)),!c||f?.status===404){let O=l`<${L}>
-			<${oe} title="This job is no longer here">
+		${n&&e.map(r=>l`<${If} key=${r.key} span=${r} scale=${t} />`)}`}function xg(e){return e.failed?"bad":e.open?"accent":e.step?.timed_out?"warn":qo(e)?"good":"calm"}function Wf(e){let{kind:t,open:n,unsure:o,
+step:s,from:r}=e;if(t==="signal"&&!s?.started_at)return"no wait";if(!n)return`${o?"up to ":""}${ae(o?un(e)||.001:un(e))}`;let a=(t==="sleep"||t==="backoff")&&s?.until;return`${Oe(un(e))} ${a?`of ${ae(
+N(a)-r)}`:"so far"}`}function Bf({of:{kind:e,name:t,step:n,attempt:o}}){let s=l`<${Et} name=${t} />`,r=i=>l`${s} <span class="muted">${i}</span>`;if(e==="running")return l`<b>Running now</b>`;if(o){let[
+i]=ms($s(o));return t?r(`threw in attempt ${o.attempt}`):l`<b>Attempt ${o.attempt}</b> <span class="muted">${i}</span>`}if(n?.children){let i=ye({step:t,state:"",from:""});return r(l`<a href=${i}>children: ${_s(
+n.children)}</a>`)}if(e==="signal")return r(n?.timed_out?"signal, timed out":"signal");if(e!=="step")return r(e==="sleep"?"sleep":"back-off");let a=n&&Xt(n);return a?r(`try ${a.number} failed`):s}var Sg=65536,Tg=262144,Og=256;function Hf({payload:e,state:t,progress:n,result:o="",steps:s=[]}){return e.length+o.length>Sg?t==="reserved"&&n?Te:Ue*4:s.reduce((a,i)=>a+Og+(i.result?.length??0),0)<=Tg?
+ge:t==="ready"||t==="reserved"?Te:Ue}function jf({params:e}){let{queue:t="",id:n="",stack:o}=e,[s,r]=j(ge),a=B(oe("queues",t,"jobs",n),s),i=ds(),{data:c,problem:f}=a,d=Ve(()=>new Blob([c?.payload??""]).
+size,[c?.payload]);if(c&&Hf(c)!==s&&r(Hf(c)),!c||f?.status===404){let O=l`<${L}>
+			<${se} title="This job is no longer here">
 				It was deleted, or completed and not kept.
-				See <a href=${A("jobs",{queue:t})}>the other jobs of ${t}</a>.
+				See <a href=${E("jobs",{queue:t})}>the other jobs of ${t}</a>.
 			<//>
-		<//>`;return l`<${ge} title="Job ${n}" above=${["Jobs",A("jobs")]} />
-			${f?.status===404?O:l`<${ne} of=${a} />`}`}let m=A("jobs",{queue:t,state:c.state}),$=[c.stopped?`Jobs of ${t}`:`${xt[c.state]} in ${t}`,m],h=l`<${ol} job=${c} />`,_=d>=c.payload_bytes,x=location.hash,
-v=O=>{location.hash===x&&Co(O??m)};return l`<${ge} title=${c.name||`Job ${c.id}`} above=${$} badge=${h}>
-			<${sl} job=${c} onGone=${v} />
-			${c.state==="completed"&&_&&l`<${_f} job=${c} onGone=${v} />`}
+		<//>`;return l`<${be} title="Job ${n}" above=${["Jobs",E("jobs")]} />
+			${f?.status===404?O:l`<${ne} of=${a} />`}`}let m=E("jobs",{queue:t,state:c.state}),h=[c.stopped?`Jobs of ${t}`:`${xt[c.state]} in ${t}`,m],$=l`<${rl} job=${c} />`,w=d>=c.payload_bytes,y=location.hash,
+k=O=>{location.hash===y&&Po(O??m)};return l`<${be} title=${c.name||`Job ${c.id}`} above=${h} badge=${$}>
+			<${ll} job=${c} onGone=${k} />
+			${c.state==="completed"&&w&&l`<${Of} job=${c} onGone=${k} />`}
 		<//>
-		${c.id!==n&&l`<${Q} tone="calm">
+		${c.id!==n&&l`<${U} tone="calm">
 			Job <code>${n}</code> was retried. This is its newest job, <code>${c.id}</code>.
 		<//>`}
-		${c.dead_letter&&l`<${Q} tone="calm">
+		${c.dead_letter&&l`<${U} tone="calm">
 			pogod has pushed this job to report a failed job. Its payload says which one.
 		<//>`}
-		${c.parent&&l`<${Q} tone="calm">
-			<${nl} parent=${c.parent} />, in its step <${Rt} name=${c.parent.step} />.
+		${c.parent&&l`<${U} tone="calm">
+			<${ol} parent=${c.parent} />, in its step <${Et} name=${c.parent.step} />.
 		<//>`}
-		${c.awaits&&l`<${Q} tone="calm"><${lr} awaits=${c.awaits} /> <${Fa} job=${c} />.<//>`}
-		${c.state==="delayed"&&!c.awaits&&c.due_at&&l`<${Q} tone="calm">
-			${Vu(c)} ${Se(E(c.due_at))} (<${fe} at=${c.due_at} />).
+		${c.awaits&&l`<${U} tone="calm"><${ar} awaits=${c.awaits} /> <${Ia} job=${c} />.<//>`}
+		${c.state==="delayed"&&!c.awaits&&c.due_at&&l`<${U} tone="calm">
+			${Ku(c)} ${Se(N(c.due_at))} (<${ie} at=${c.due_at} />).
 		<//>`}
-		${c.state==="failed"&&l`<${rf} job=${c} />`}
+		<${rf} job=${c} />
+		${c.state==="failed"&&l`<${mf} job=${c} />`}
 		${c.progress&&l`<${L} title=${c.state==="reserved"?"Progress":"Last progress"}>
 			<div class="inside"><${Rn} of=${c.progress} running=${c.state==="reserved"} /></div>
 		<//>`}
-		${c.result&&l`<${Of} text=${c.result} />`}
+		${c.result&&l`<${Lf} text=${c.result} />`}
 		${c.state==="reserved"&&l`
-			<${Mf} key="${c.id} ${c.reserved_at}" job=${c} take=${!!o} />
+			<${qf} key="${c.id} ${c.reserved_at}" job=${c} take=${!!o} />
 		`}
-		<${Pf} key=${c.id} job=${c} />
-		<${mf} job=${c} params=${e} />
+		<${Df} key=${c.id} job=${c} />
+		<${vf} job=${c} params=${e} />
 		<div class="job">
-			<${L} title="History"><${vg} job=${c} nameOf=${i} /><//>
+			<${L} title="History"><${Cg} job=${c} nameOf=${i} /><//>
 			<div class="stack">
-				<${Tf} job=${c} kept=${d} />
-				<${L} title="Details"><${wg} job=${c} /><//>
+				<${Rf} job=${c} kept=${d} />
+				<${L} title="Details"><${Mg} job=${c} /><//>
 			</div>
-		</div>`}function wg({job:e}){let t=e.state==="reserved"&&Yr(No(e.worker));return l`<${Zt} rows=${[["Id",l`<code>${e.id}</code>`],["Retry of",e.original_id!==e.id&&l`<code>${e.original_id}</code>`],[
-"Payload",e.payload_corrected&&"corrected by an admin"],["Job class",e.name&&l`<a href=${A("name",{name:e.name})}><${ut} name=${e.name} /></a>`],["Queue",l`<a href=${A("queue",{name:e.queue})}>${e.queue}</a>`],
+		</div>`}function Mg({job:e}){let t=e.state==="reserved"&&Zr(Ao(e.worker));return l`<${Zt} rows=${[["Id",l`<code>${e.id}</code>`],["Retry of",e.original_id!==e.id&&l`<code>${e.original_id}</code>`],[
+"Payload",e.payload_corrected&&"corrected by an admin"],["Job class",e.name&&l`<a href=${E("name",{name:e.name})}><${ot} name=${e.name} /></a>`],["Queue",l`<a href=${E("queue",{name:e.queue})}>${e.queue}</a>`],
 ["Group",e.group&&l`
-			<a href=${A("jobs",{queue:e.queue,group:e.group})}><bdi>${e.group}</bdi></a>
+			<a href=${E("jobs",{queue:e.queue,group:e.group})}><bdi>${e.group}</bdi></a>
 		`],["Supervisor",t&&l`
-			<a href=${A("workers",{match:t})}><bdi>${t}</bdi></a>
-		`],["Tags",e.tags.length>0&&l`<div class="tags"><${uu} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Jr(e)],["At most once",e.at_most_once&&
-"yes"],["Time-out",e.timeout&&re(e.timeout)],["Back-off",Hu(e).map(re).join(", ")],["Expires",e.expires_at&&l`<${fe} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}var[Ff,yg]=[-1/0,1/0];function vg({
-job:e,nameOf:t}){let{trail:n=[],steps:o=[],awaits:s}=e,r={nameOf:t,steps:o},a=(d,m)=>[d.id===e.original_id?Ff:E(d.pushed_at),l`<${Sg} key=${d.id} job=${e} of=${d} before=${m} />`],i=[...Qa(e.trail_omitted,
-"earlier job"),...n.flatMap((d,m)=>[a(d,n[m-1]),...Tg(d,r)]),a(e,n.at(-1)),...kg(e,r)],c=o.filter(({kind:d,name:m})=>d!==s?.kind||m!==s.name),f=Ou(c,i.map(([d])=>d));return l`<ol class="timeline">
-		${f.flatMap((d,m)=>[d[0]&&l`<${sf} key="${d[0].kind} ${d[0].name}" steps=${d} />`,i[m]?.[1]])}
-	</ol>`}function Qa(e,t){return e>0?[[Ff,l`<${Vt} title="${H(e,t)}, not kept" />`]]:[]}function kg(e,t){let{history:n,state:o,ended_at:s}=e,r=(n[0]?.attempt??1)-1,a=o==="failed",i=Qa(r,"earlier attemp\
-t");for(let[c,f]of Gr(e).entries()){let d=n[c-1]?.ended_at??(r?void 0:e.pushed_at),m=c===n.length-1;i.push([E(f.ended_at),l`
-			<${Df} key="${e.id} ${c}" ...${t} open=${m} after=${d} attempt=${f}
+			<a href=${E("workers",{match:t})}><bdi>${t}</bdi></a>
+		`],["Tags",e.tags.length>0&&l`<div class="tags"><${$u} tags=${e.tags} /></div>`],["Priority",e.priority],[e.original_id===e.id?"Attempts":"Attempts of this retry",Gr(e)],["At most once",e.at_most_once&&
+"yes"],["Time-out",e.timeout&&ae(e.timeout)],["Back-off",Ju(e).map(ae).join(", ")],["Expires",e.expires_at&&l`<${ie} at=${e.expires_at} />`],["Unique key",e.unique_key]]} />`}var[zf,Pg]=[-1/0,1/0];function Cg({
+job:e,nameOf:t}){let{trail:n=[],steps:o=[],awaits:s}=e,r={nameOf:t,steps:o},a=(d,m)=>[d.id===e.original_id?zf:N(d.pushed_at),l`<${Ag} key=${d.id} job=${e} of=${d} before=${m} />`],i=[...Za(e.trail_omitted,
+"earlier job"),...n.flatMap((d,m)=>[a(d,n[m-1]),...Rg(d,r)]),a(e,n.at(-1)),...Ng(e,r)],c=o.filter(({kind:d,name:m})=>d!==s?.kind||m!==s.name),f=Eu(c,i.map(([d])=>d));return l`<ol class="timeline">
+		${f.flatMap((d,m)=>[d[0]&&l`<${pf} key="${d[0].kind} ${d[0].name}" steps=${d} />`,i[m]?.[1]])}
+	</ol>`}function Za(e,t){return e>0?[[zf,l`<${Vt} title="${W(e,t)}, not kept" />`]]:[]}function Ng(e,t){let{history:n,state:o,ended_at:s}=e,r=(n[0]?.attempt??1)-1,a=o==="failed",i=Za(r,"earlier attemp\
+t");for(let[c,f]of Qr(e).entries()){let d=n[c-1]?.ended_at??(r?void 0:e.pushed_at),m=c===n.length-1;i.push([N(f.ended_at),l`
+			<${Uf} key="${e.id} ${c}" ...${t} open=${m} after=${d} attempt=${f}
 				saidAbove=${m&&a&&f.reason===e.reason} />
-		`])}return a&&s&&i.push([E(s),l`<${Vt} title="The job failed" at=${s} tone="bad" />`]),[...i,[yg,l`<${xg} job=${e} nameOf=${t.nameOf} />`]]}function xg({job:e,nameOf:t}){let{state:n,awaits:o}=e;if(o){
-let s=e.steps?.find(({kind:a,name:i})=>a===o.kind&&i===o.name)?.started_at,r=l`<span class="muted"><${lr} awaits=${o} /></span>`;return l`<${Vt} title=${r} at=${s} tone="accent">
-			<p class="muted"><${Fa} job=${e} /></p>
-			${e.children&&l`<${qa} name=${o.name} counts=${e.children} />`}
-		<//>`}return n==="ready"?l`<${Vt} title="Waits for ${gs(e.waits_for)}" tone="accent" />`:n==="delayed"?l`<${Vt} title="Due" at=${e.due_at} tone="accent" />`:hs(e.worker)?l`<${Vt} title="A remote worker is about to start it" tone="accent" />`:
+		`])}return a&&s&&i.push([N(s),l`<${Vt} title="The job failed" at=${s} tone="bad" />`]),[...i,[Pg,l`<${Eg} job=${e} nameOf=${t.nameOf} />`]]}function Eg({job:e,nameOf:t}){let{state:n,awaits:o}=e;if(o){
+let s=e.steps?.find(({kind:a,name:i})=>a===o.kind&&i===o.name)?.started_at,r=l`<span class="muted"><${ar} awaits=${o} /></span>`;return l`<${Vt} title=${r} at=${s} tone="accent">
+			<p class="muted"><${Ia} job=${e} /></p>
+			${e.children&&l`<${Wa} name=${o.name} counts=${e.children} />`}
+		<//>`}return n==="ready"||e.waits_for?l`<${Vt} title="Waits for ${bs(e.waits_for)}" tone="accent" />`:n==="delayed"?l`<${Vt} title="Due" at=${e.due_at} tone="accent" />`:hs(e.worker)?l`<${Vt} title="A remote worker is about to start it" tone="accent" />`:
 n==="reserved"&&l`
 		<${Vt} title="Attempt ${e.attempts} is running" at=${e.reserved_at} tone="accent">
 			<p class="muted">
-				for ${rt(e.reserved_at??e.pushed_at)}, in ${qf(e.worker,e.reserved_by,t)}
+				for ${at(e.reserved_at??e.pushed_at)}, in ${Vf(e.worker,e.reserved_by,t)}
 			</p>
 			${e.lease_ends_at&&l`<p class="muted">
-				Its lease ends <${fe} at=${e.lease_ends_at} />. A remote worker’s stack is unavailable.
+				Its lease ends <${ie} at=${e.lease_ends_at} />. A remote worker’s stack is unavailable.
 			</p>`}
 		<//>
-	`}function qf(e,t,n){let o=No(e);return o?l`the remote worker <bdi>${o}</bdi>`:`${e} on ${n(t)}`}function Sg({job:e,of:{id:t,pushed_at:n},before:o}){let s=l`as job <code>${t}</code> `;if(t===e.original_id)
+	`}function Vf(e,t,n){let o=Ao(e);return o?l`the remote worker <bdi>${o}</bdi>`:`${e} on ${n(t)}`}function Ag({job:e,of:{id:t,pushed_at:n},before:o}){let s=l`as job <code>${t}</code> `;if(t===e.original_id)
 return l`<${Vt} title="Pushed" at=${n}>
-			<p class="muted">${t!==e.id&&s}<${Qr} origin=${e.origin} /></p>
+			<p class="muted">${t!==e.id&&s}<${Kr} origin=${e.origin} /></p>
 		<//>`;let r=!o||o.outcome==="failed"?"Retried":"Run again";return l`<${Vt} title=${o?.corrected?`${r} with a corrected payload`:r} at=${n} tone="accent">
 		<p class="muted">${s}</p>
-	<//>`}function Tg(e,t){let{history:n,reason:o}=e,s=n[0]?n[0].attempt-1:e.attempts,r=n.at(-1)?.reason.startsWith(o),a=Qa(s,"attempt");for(let[i,c]of n.entries())a.push([E(c.ended_at),l`
-			<${Df} key="${e.id} ${i}" ...${t} open=${!1} attempt=${c}
+	<//>`}function Rg(e,t){let{history:n,reason:o}=e,s=n[0]?n[0].attempt-1:e.attempts,r=n.at(-1)?.reason.startsWith(o),a=Za(s,"attempt");for(let[i,c]of n.entries())a.push([N(c.ended_at),l`
+			<${Uf} key="${e.id} ${i}" ...${t} open=${!1} attempt=${c}
 				after=${n[i-1]?.ended_at??(s?void 0:e.pushed_at)} />
-		`]);return e.outcome==="failed"&&a.push([E(e.ended_at),l`<${Vt} title="The job failed" at=${e.ended_at} tone="bad">
-			${!r&&l`<${Nn} text=${o} />`}
-		<//>`]),a}function Df({attempt:e,after:t,open:n,saidAbove:o,nameOf:s,steps:r}){let a=je(()=>ms(e),[e.ended_at,e.reason,e.output]),[i,c]=ps(a),f=re(E(a.ended_at)-E(a.started_at)),d=a.outcome==="postp\
-oned"&&", and spent no attempt",m=d?ju(a,r):`Attempt ${a.attempt} ${i}`,$=t&&!r.some(h=>h.started_at)?E(a.started_at)-E(t):0;return l`<${Vt} title=${m} at=${r.length?a.ended_at:a.started_at} tone=${c}>
+		`]);return e.outcome==="failed"&&a.push([N(e.ended_at),l`<${Vt} title="The job failed" at=${e.ended_at} tone="bad">
+			${!r&&l`<${Ln} text=${o} />`}
+		<//>`]),a}function Uf({attempt:e,after:t,open:n,saidAbove:o,nameOf:s,steps:r}){let a=Ve(()=>$s(e),[e.ended_at,e.reason,e.output]),[i,c]=ms(a),f=ae(N(a.ended_at)-N(a.started_at)),d=a.outcome==="postp\
+oned"&&", and spent no attempt",m=d?Gu(a,r):`Attempt ${a.attempt} ${i}`,h=t&&!r.some($=>$.started_at)?N(a.started_at)-N(t):0;return l`<${Vt} title=${m} at=${r.length?a.ended_at:a.started_at} tone=${c}>
 		<p class="muted">
-			${$>=1&&`began ${Ne($)} later, `}ran ${f} in ${qf(a.worker,a.node,s)}${d}
+			${h>=1&&`began ${Oe(h)} later, `}ran ${f} in ${Vf(a.worker,a.node,s)}${d}
 		</p>
-		${!d&&a.outcome!=="acked"&&l`<${Og} attempt=${a} steps=${r} />`}
-		${!o&&l`<${Nn} text=${a.reason} open=${n} />`}
-		<${$s} text=${a.output} open=${n} />
-		${n&&!d&&!e.output&&l`<${Ga} />`}
-	<//>`}function Og({attempt:e,steps:t}){if(e.failed_step)return l`<p>The step <${Rt} name=${e.failed_step} /> has thrown.</p>`;let n=zu(e,t);return n&&l`<p class="muted">The last finished step was <${Rt} name=${n.
-name} />.</p>`}function uo(e){let[t,n]=B(!1),o=j(e?ae("jobs/reasons",e):"",t?300:Te);return It(()=>n(o.data?.complete===!1&&!o.problem),[o.data,o.problem]),o}function fo({polled:e,filter:t,most:n=6}){let[o,s]=B(!1),
-{reasons:r=[],complete:a=!0,other:i=0}=e.data??{},c=[{title:"Reason",cell:({key:d,label:m})=>l`<a class="row two-lines whole" title=${Pn(m)}
-					href=${A("jobs",{state:"failed",...t,reason:d})}>
-				${is(m)||"No reason was given"}
-			</a>`},{title:"Latest",style:"number w8 medium muted",cell:d=>l`<${fe} at=${d.newest_at} />`},{title:"Jobs",style:"number w6",cell:d=>l`<b class="bad">${M(d.count)}</b>`}],f=r.length>n&&l`<button class="link" onClick=${()=>s(
+		${!d&&a.outcome!=="acked"&&l`<${Lg} attempt=${a} steps=${r} />`}
+		${!o&&l`<${Ln} text=${a.reason} open=${n} />`}
+		<${gs} text=${a.output} open=${n} />
+		${n&&!d&&!e.output&&l`<${Ya} />`}
+	<//>`}function Lg({attempt:e,steps:t}){if(e.failed_step)return l`<p>The step <${Et} name=${e.failed_step} /> has thrown.</p>`;let n=Qu(e,t);return n&&l`<p class="muted">The last finished step was <${Et} name=${n.
+name} />.</p>`}function uo(e){let[t,n]=j(!1),o=B(e?le("jobs/reasons",e):"",t?300:Te);return It(()=>n(o.data?.complete===!1&&!o.problem),[o.data,o.problem]),o}function fo({polled:e,filter:t,most:n=6}){let[o,s]=j(!1),
+{reasons:r=[],complete:a=!0,other:i=0}=e.data??{},c=[{title:"Reason",cell:({key:d,label:m})=>l`<a class="row two-lines whole" title=${En(m)}
+					href=${E("jobs",{state:"failed",...t,reason:d})}>
+				${cs(m)||"No reason was given"}
+			</a>`},{title:"Latest",style:"number w8 medium muted",cell:d=>l`<${ie} at=${d.newest_at} />`},{title:"Jobs",style:"number w6",cell:d=>l`<b class="bad">${M(d.count)}</b>`}],f=r.length>n&&l`<button class="link" onClick=${()=>s(
 !o)}>
-		${o?"Show fewer":`Show all ${H(r.length,"reason")}`}
+		${o?"Show fewer":`Show all ${W(r.length,"reason")}`}
 	</button>`;return l`<${L} title="Failures by reason" aside=${a?f:"Still counting\u2026"}>
 		${!e.data&&l`<${ne} of=${e} />`}
-		${e.data&&r.length===0&&a&&l`<${oe} title="No failed jobs">
+		${e.data&&r.length===0&&a&&l`<${se} title="No failed jobs">
 			A job that has used up its attempts is kept here, until you retry or delete it.
 		<//>`}
 		${r.length>0&&l`
-			<${ye} label="Failures by reason" columns=${c} rows=${o?r:r.slice(0,n)}
+			<${_e} label="Failures by reason" columns=${c} rows=${o?r:r.slice(0,n)}
 				id=${d=>d.key} />
 		`}
-		${i>0&&l`<footer>And ${H(i,"job")} with rarer reasons.</footer>`}
-	<//>`}var Mg=["reasons","messages","names","queues"],Cg=1e3,Pg=5,If=()=>({reasons:new Map,messages:new Map,names:new Map,queues:new Map});function Wf(e,t){for(let n of Mg){let o=e[n];for(let{text:s,count:r}of t[n])
-(o.has(s)||o.size<Cg)&&o.set(s,(o.get(s)??0)+r)}}function Bf({messages:e,reasons:t}){let[n=""]=(e.size===1?e:t).keys();return Pn(n)}function Hf({contents:e,total:t,ofGroup:n}){let o=a=>Pn(a)||"No reas\
+		${i>0&&l`<footer>And ${W(i,"job")} with rarer reasons.</footer>`}
+	<//>`}var qg=["reasons","messages","names","queues"],Fg=1e3,Dg=5,Jf=()=>({reasons:new Map,messages:new Map,names:new Map,queues:new Map});function Gf(e,t){for(let n of qg){let o=e[n];for(let{text:s,count:r}of t[n])
+(o.has(s)||o.size<Fg)&&o.set(s,(o.get(s)??0)+r)}}function Qf({messages:e,reasons:t}){let[n=""]=(e.size===1?e:t).keys();return En(n)}function Kf({contents:e,total:t,ofGroup:n}){let o=a=>En(a)||"No reas\
 on was given",[s,r]=n?["Messages",e.messages]:["Reasons",e.reasons];return l`<div class="contents" tabindex="0" role="group" aria-label="What these jobs are">
-		<${Ka} title="Queues" shares=${e.queues} total=${t} show=${String} />
-		<${Ka} title="Job classes" shares=${e.names} total=${t}
+		<${Xa} title="Queues" shares=${e.queues} total=${t} show=${String} />
+		<${Xa} title="Job classes" shares=${e.names} total=${t}
 			show=${a=>a||"No class"} />
-		<${Ka} title=${s} shares=${r} total=${t} show=${o} />
-	</div>`}function Ka({title:e,shares:t,total:n,show:o}){if(t.size===0)return null;let s=[...t].sort((a,i)=>i[1]-a[1]).slice(0,Pg),r=s.reduce((a,[,i])=>a-i,n);return l`<h3>${e}</h3>
+		<${Xa} title=${s} shares=${r} total=${t} show=${o} />
+	</div>`}function Xa({title:e,shares:t,total:n,show:o}){if(t.size===0)return null;let s=[...t].sort((a,i)=>i[1]-a[1]).slice(0,Dg),r=s.reduce((a,[,i])=>a-i,n);return l`<h3>${e}</h3>
 		<ul>
 			${s.map(([a,i])=>l`<li><b>${M(i)}</b> <bdi>${o(a)}</bdi></li>`)}
 			${r>0&&l`<li class="muted"><b>${M(r)}</b> <span>more</span></li>`}
-		</ul>`}function rl(e){return e?{failed:"Failed",completed:"Ended"}[e]??"Pushed":"Ended or pushed"}var jf=e=>/^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(e)&&!isNaN(E(e));function zf(e){return e.trim().
-toLowerCase()==="reload"?"PHP's last reload":e.trim().toLowerCase()==="previous-reload"?"PHP's reload before the last":jf(e)?Se(E(e)):/^\d{4}[-/]/.test(e)?/(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(e)?
-e:`${e} UTC`:/^[\d.]+$/.test(e)?`${e} s ago`:`${e} ago`}var Eg=[["","Any time"],["reload","Since PHP reloaded"],["1h","1 hour"],["24h","24 hours"]];function Vf({filter:e,reloadedAt:t,hasRemote:n}){let{
-since:o="",before:s,state:r}=e,a=`This node last reloaded or started on ${Se(E(t))}`,i=Eg.filter(([f])=>f!=="reload"||!n),c=()=>Hn(f=>l`<${Rg} filter=${e} close=${f} />`);return l`<div class="period">
-		<div class="choice" role="group" aria-label="${rl(r)} when">
-			${i.map(([f,d])=>l`<a href=${_e({since:f,before:""})}
+		</ul>`}function al(e){return e?{failed:"Failed",completed:"Ended"}[e]??"Pushed":"Ended or pushed"}var Yf=e=>/^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d)$/.test(e)&&!isNaN(N(e));function Zf(e){return e.trim().
+toLowerCase()==="reload"?"PHP's last reload":e.trim().toLowerCase()==="previous-reload"?"PHP's reload before the last":Yf(e)?Se(N(e)):/^\d{4}[-/]/.test(e)?/(?:Z|UTC|GMT|:\d\d\s*[+-][\d:]+)$/i.test(e)?
+e:`${e} UTC`:/^[\d.]+$/.test(e)?`${e} s ago`:`${e} ago`}var Ig=[["","Any time"],["reload","Since PHP reloaded"],["1h","1 hour"],["24h","24 hours"]];function Xf({filter:e,reloadedAt:t,hasRemote:n}){let{
+since:o="",before:s,state:r}=e,a=`This node last reloaded or started on ${Se(N(t))}`,i=Ig.filter(([f])=>f!=="reload"||!n),c=()=>Vn(f=>l`<${Wg} filter=${e} close=${f} />`);return l`<div class="period">
+		<div class="choice" role="group" aria-label="${al(r)} when">
+			${i.map(([f,d])=>l`<a href=${ye({since:f,before:""})}
 				title=${f==="reload"?a:void 0} aria-current=${f===o&&!s}>${d}</a>`)}
 		</div>
 		<button class="link" onClick=${c}>Other times…</button>
-		${o==="reload"&&l`<a href=${_e({since:"previous-reload"})}>Since the reload before</a>`}
-	</div>`}function Ya(e=""){if(!jf(e))return"";let t=new Date(e);return new Date(t.getTime()-t.getTimezoneOffset()*6e4).toISOString().slice(0,16)}function Rg({filter:e,close:t}){function n(s){s.preventDefault();
-let r=new FormData(s.target),a=i=>r.get(i)?new Date(String(r.get(i))).toISOString():"";t(),lo(_e({since:a("since"),before:a("before")}))}let o=Ya(new Date().toISOString());return l`<form onSubmit=${n}>
-		<h2 id="question">${rl(e.state)} when?</h2>
-		<${Un} label="Since">
-			<input type="datetime-local" name="since" max=${o} defaultValue=${Ya(e.since)} />
+		${o==="reload"&&l`<a href=${ye({since:"previous-reload"})}>Since the reload before</a>`}
+	</div>`}function ei(e=""){if(!Yf(e))return"";let t=new Date(e);return new Date(t.getTime()-t.getTimezoneOffset()*6e4).toISOString().slice(0,16)}function Wg({filter:e,close:t}){function n(s){s.preventDefault();
+let r=new FormData(s.target),a=i=>r.get(i)?new Date(String(r.get(i))).toISOString():"";t(),ao(ye({since:a("since"),before:a("before")}))}let o=ei(new Date().toISOString());return l`<form onSubmit=${n}>
+		<h2 id="question">${al(e.state)} when?</h2>
+		<${wn} label="Since">
+			<input type="datetime-local" name="since" max=${o} defaultValue=${ei(e.since)} />
 		<//>
-		<${Un} label="Before">
-			<input type="datetime-local" name="before" max=${o} defaultValue=${Ya(e.before)} />
+		<${wn} label="Before">
+			<input type="datetime-local" name="before" max=${o} defaultValue=${ei(e.before)} />
 		<//>
 		<p>Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}. An empty field sets no limit.</p>
 		<div class="actions">
 			<button type="button" onClick=${t}>Cancel</button>
 			<button class="primary">Show jobs</button>
 		</div>
-	</form>`}var Uf={state:"State",queue:"Queue",q:"Search",id:"Id",name:"Class",name_contains:"Class contains",unnamed:"Class",tag:"Tag",group:"Group",text:"Payload contains",error:"Error contains",reason:"Reason",
-dead_letter:"Failure notices",awaits_signal:"Waits for a signal",since:"since",before:"before"},Jf={...Object.fromEntries(Object.keys(Uf).map(e=>[e,null])),state:Object.keys(xt),unnamed:["1","true"],dead_letter:[
-"1"],awaits_signal:["0"]};function Gf(e){return e.id?e:{dead_letter:"0",...e}}function ll(e,t){return Object.entries(Uf).filter(([n])=>e[n]).map(([n,o])=>{let s=e[n];if(n==="since"||n==="before")return{
-key:n,label:`${rl(e.state)} ${o}`,value:zf(s)};if(n==="dead_letter"||n==="awaits_signal")return{key:n,label:o,value:s==="0"?"left out":"only these"};let r=xt[s];return{key:n,label:o,value:{state:r,unnamed:"\
-none",reason:t||`group ${s}`}[n]??s}})}function Za(e){let t=["state","queue","name","name_contains","unnamed","reason","dead_letter","since","before"];return Object.keys(e).every(n=>t.includes(n))}var il={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", had a uni\
-que key that is taken, or had a parent that has gone on"},Ng={...il,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"tru\
-e"}},cl={path:"jobs/run",verb:"Run",doing:"Making ready",done:"Made ready",effect:"Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",skips:", or waited for a signa\
-l or for children",options:{time_out_waits:"false"}},Ag={...cl,effect:"Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses the signal. A wait for childr\
-en goes on.",danger:!0,skips:", or waited for children",options:{time_out_waits:"true"}},al={path:"jobs/delete",verb:"Delete",doing:"Deleting",done:"Deleted",effect:"This cannot be undone. Their unfin\
-ished children are cancelled.",danger:!0},Lg={...al,effect:"This cannot be undone. Their unfinished children go on."},Fg={...al,verb:"Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted\
-, and not tried again. Their unfinished children are cancelled. ${Ju}`},qg=new Map([["failed",[il,Lg]],["delayed",[cl,al]],["ready",[al]],["reserved",[Fg]]]),Dg=new Map([[il,{label:"Retry jobs with st\
-eps from the start",deed:Ng}],[cl,{label:"Also time out the waits for a signal",deed:Ag}]]);function Qf({filter:e,reason:t}){return Xe()?qg.get(e.state)?.map(n=>{let o=()=>Hn(s=>l`
-			<${Wg} deed=${n} filter=${e} reason=${t} close=${s} />
-		`);return l`<button key=${n.verb} class=${n===il?"primary":""} onClick=${o}>
-			${n===cl?"Run all now\u2026":`${n.verb} all\u2026`}
-		</button>`}):null}function Ig(e){let t={matched:0,until:"",contents:If(),share:0,done:0,skipped:0},[n,o]=B({phase:"counting",filter:e,...t}),s=pe(!1),r=e.q?{wide:"true"}:void 0;async function a(){let f=[
-"queue","state","dead_letter","awaits_signal"],d=Object.keys(e).every($=>f.includes($))?"":1,m=n;try{for(let $="",h=0;$!==null&&!s.current;){let _=await Cn(ae("jobs/count",{...m.filter,...r,contents:d,
-cursor:$}));[$,h]=[_.next_cursor,h+_.scanned],_.contents&&Wf(m.contents,_.contents);let{since:x,before:v}=_;m={...m,filter:{...m.filter,...x&&{since:x},...v&&{before:v}},matched:m.matched+_.count,until:m.
-until||(_.until??""),share:h/(_.total||1)},o({...m,phase:$===null?"asking":"counting"})}}catch($){o({...m,phase:"asking",matched:0,problem:ot($)})}}async function i(f){let d={...n,phase:"acting"},m="";
-try{for(;m!==null&&!s.current;){o(d);let $={...d.filter,...r,...f.options,until:d.until,...m&&{cursor:m}},h=await we("POST",f.path,$);m=h.next_cursor,d={...d,done:d.done+h.count,skipped:d.skipped+(h.skipped??
-0)}}}catch($){let h=ot($);d={...d,done:d.done+h.count,problem:h}}o({...d,phase:"ended",stopped:m!==null}),ro()}let c=()=>{s.current=!0};return xe(()=>(a(),c),[]),{progress:n,act:i,halt:c}}function Wg({
-deed:e,filter:t,reason:n,close:o}){let[s,r]=B(e),a=Dg.get(e),i=a&&l`<label class="option">
+	</form>`}var ed={state:"State",queue:"Queue",q:"Search",id:"Id",name:"Class",name_contains:"Class contains",unnamed:"Class",tag:"Tag",group:"Group",text:"Payload contains",error:"Error contains",reason:"Reason",
+dead_letter:"Failure notices",awaits_signal:"Waits for a signal",since:"since",before:"before"},td={...Object.fromEntries(Object.keys(ed).map(e=>[e,null])),state:Object.keys(xt),unnamed:["1","true"],dead_letter:[
+"1"],awaits_signal:["0"]};function nd(e){return e.id?e:{dead_letter:"0",...e}}function il(e,t){return Object.entries(ed).filter(([n])=>e[n]).map(([n,o])=>{let s=e[n];if(n==="since"||n==="before")return{
+key:n,label:`${al(e.state)} ${o}`,value:Zf(s)};if(n==="dead_letter"||n==="awaits_signal")return{key:n,label:o,value:s==="0"?"left out":"only these"};let r=xt[s];return{key:n,label:o,value:{state:r,unnamed:"\
+none",reason:t||`group ${s}`}[n]??s}})}function ti(e){let t=["state","queue","name","name_contains","unnamed","reason","dead_letter","since","before"];return Object.keys(e).every(n=>t.includes(n))}var ul={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",effect:"Each becomes a new job in its queue. One with steps goes on from its failed step, or failed children.",skips:", had a uni\
+que key that is taken, or had a parent that has gone on"},Bg={...ul,effect:"Each becomes a new job in its queue. One with steps repeats them all, and pushes their jobs again.",options:{from_start:"tru\
+e"}},fl={path:"jobs/run",verb:"Run",doing:"Making ready",done:"Made ready",effect:"Their delay, back-off or sleep ends now. A wait for a signal, other jobs or a paused class goes on.",skips:", or wait\
+ed for a signal, other jobs or a paused class",options:{time_out_waits:"false"}},Hg={...fl,effect:"Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses t\
+he signal. A wait for other jobs or a paused class goes on.",danger:!0,skips:", or waited for other jobs or a paused class",options:{time_out_waits:"true"}},cl={path:"jobs/delete",verb:"Delete",doing:"\
+Deleting",done:"Deleted",effect:"This cannot be undone. Their unfinished children are cancelled.",danger:!0},jg={...cl,effect:"This cannot be undone. Their unfinished children go on."},zg={...cl,verb:"\
+Stop",doing:"Stopping",done:"Stopped",effect:`They are interrupted, and not tried again. Their unfinished children are cancelled. ${Zu}`},Vg=new Map([["failed",[ul,jg]],["delayed",[fl,cl]],["ready",[cl]],
+["reserved",[zg]]]),Ug=new Map([[ul,{label:"Retry jobs with steps from the start",deed:Bg}],[fl,{label:"Also time out the waits for a signal",deed:Hg}]]);function od({filter:e,reason:t}){return We()?Vg.
+get(e.state)?.map(n=>{let o=()=>Vn(s=>l`
+			<${Gg} deed=${n} filter=${e} reason=${t} close=${s} />
+		`);return l`<button key=${n.verb} class=${n===ul?"primary":""} onClick=${o}>
+			${n===fl?"Run all now\u2026":`${n.verb} all\u2026`}
+		</button>`}):null}function Jg(e){let t={matched:0,until:"",contents:Jf(),share:0,done:0,skipped:0},[n,o]=j({phase:"counting",filter:e,...t}),s=ue(!1),r=e.q?{wide:"true"}:void 0;async function a(){let f=[
+"queue","state","dead_letter","awaits_signal"],d=Object.keys(e).every(h=>f.includes(h))?"":1,m=n;try{for(let h="",$=0;h!==null&&!s.current;){let w=await Nn(le("jobs/count",{...m.filter,...r,contents:d,
+cursor:h}));[h,$]=[w.next_cursor,$+w.scanned],w.contents&&Gf(m.contents,w.contents);let{since:y,before:k}=w;m={...m,filter:{...m.filter,...y&&{since:y},...k&&{before:k}},matched:m.matched+w.count,until:m.
+until||(w.until??""),share:$/(w.total||1)},o({...m,phase:h===null?"asking":"counting"})}}catch(h){o({...m,phase:"asking",matched:0,problem:rt(h)})}}async function i(f){let d={...n,phase:"acting"},m="";
+try{for(;m!==null&&!s.current;){o(d);let h={...d.filter,...r,...f.options,until:d.until,...m&&{cursor:m}},$=await $e("POST",f.path,h);m=$.next_cursor,d={...d,done:d.done+$.count,skipped:d.skipped+($.skipped??
+0)}}}catch(h){let $=rt(h);d={...d,done:d.done+$.count,problem:$}}o({...d,phase:"ended",stopped:m!==null}),lo()}let c=()=>{s.current=!0};return xe(()=>(a(),c),[]),{progress:n,act:i,halt:c}}function Gg({
+deed:e,filter:t,reason:n,close:o}){let[s,r]=j(e),a=Ug.get(e),i=a&&l`<label class="option">
 		<input type="checkbox" checked=${s!==e}
 			onChange=${()=>r(s===e?a.deed:e)} />
 		<span>${a.label}</span>
-	</label>`;return l`<${Bg} deed=${s} filter=${t} reason=${n} option=${i} close=${o} />`}function Bg({deed:e,filter:t,reason:n,option:o,close:s}){let{progress:r,act:a,halt:i}=Ig(t),{phase:c,matched:f,done:d,
-skipped:m,stopped:$,problem:h}=r,_=H(f,"job"),x=c==="asking"&&f>0,v={...r.filter,queue:t.queue??"all queues"},O=ll(v,Bf(r.contents)||n),k=pe(null);xe(()=>{(c==="counting"||c==="acting")&&k.current?.focus()},
-[c]);let P={counting:"Counting\u2026",asking:f?`${e.verb} ${_}?`:h?"The jobs could not be counted":"No job matches",acting:`${e.doing} ${_}\u2026`,ended:`${e.done} ${H(d,"job")}`}[c],S=m?e.skips??"":"",
-V=d<f?`The other ${H(f-d,"job")} had changed meanwhile${S}.`:"",F={counting:`${_} so far.`,asking:f?`${e.effect} Jobs that arrive from now on are left alone.`:"",acting:`${H(d,"job")} so far. It goes \
-on while this stays open.`,ended:$?`It ended before all ${_} were done.`:V}[c];return l`<h2 id="question" aria-live="polite">${P}</h2>
-		<${Zt} rows=${O.map(({label:le,value:Y})=>[le,l`<bdi>${Y}</bdi>`])} />
-		${x&&r.contents.queues.size>0&&l`
-			<${Hf} contents=${r.contents} total=${f} ofGroup=${!!t.reason} />
+	</label>`;return l`<${Qg} deed=${s} filter=${t} reason=${n} option=${i} close=${o} />`}function Qg({deed:e,filter:t,reason:n,option:o,close:s}){let{progress:r,act:a,halt:i}=Jg(t),{phase:c,matched:f,done:d,
+skipped:m,stopped:h,problem:$}=r,w=W(f,"job"),y=c==="asking"&&f>0,k={...r.filter,queue:t.queue??"all queues"},O=il(k,Qf(r.contents)||n),x=ue(null);xe(()=>{(c==="counting"||c==="acting")&&x.current?.focus()},
+[c]);let C={counting:"Counting\u2026",asking:f?`${e.verb} ${w}?`:$?"The jobs could not be counted":"No job matches",acting:`${e.doing} ${w}\u2026`,ended:`${e.done} ${W(d,"job")}`}[c],S=m?e.skips??"":"",
+V=d<f?`The other ${W(f-d,"job")} had changed meanwhile${S}.`:"",q={counting:`${w} so far.`,asking:f?`${e.effect} Jobs that arrive from now on are left alone.`:"",acting:`${W(d,"job")} so far. It goes \
+on while this stays open.`,ended:h?`It ended before all ${w} were done.`:V}[c];return l`<h2 id="question" aria-live="polite">${C}</h2>
+		<${Zt} rows=${O.map(({label:ce,value:Y})=>[ce,l`<bdi>${Y}</bdi>`])} />
+		${y&&r.contents.queues.size>0&&l`
+			<${Kf} contents=${r.contents} total=${f} ofGroup=${!!t.reason} />
 		`}
-		<p>${F}</p>
-		${x&&o}
+		<p>${q}</p>
+		${y&&o}
 		${c==="counting"&&l`<progress aria-label="Counted" value=${r.share}></progress>`}
 		${c==="acting"&&l`<progress aria-label=${e.done} value=${(d+m)/f}></progress>`}
-		${h&&l`<${Q} tone="bad">${Oe(h.message)}<//>`}
+		${$&&l`<${U} tone="bad">${Me($.message)}<//>`}
 		<div class="actions">
-			<button ref=${k} onClick=${c==="acting"?i:s}>
-				${c==="acting"?"Stop here":x||c==="counting"?"Cancel":"Close"}
+			<button ref=${x} onClick=${c==="acting"?i:s}>
+				${c==="acting"?"Stop here":y||c==="counting"?"Cancel":"Close"}
 			</button>
-			${x&&l`<button class=${e.danger?"danger":"primary"} onClick=${()=>a(e)}>
-				${e.verb} ${_}
+			${y&&l`<button class=${e.danger?"danger":"primary"} onClick=${()=>a(e)}>
+				${e.verb} ${w}
 			</button>`}
-		</div>`}var Kf=6,Xa=100;function Yf({queue:{queue:e,groups:t,limits:n}}){let[o,s]=B(!1),r=ae(ie("queues",e,"groups"),{limit:o?Xa:Kf}),a=j(t>0?r:"",Te),{groups:i=[],total:c=0}=a.data??{},f=pe(!1);if(f.current||=
-t>0||!!n.group_concurrency||!!n.group_rate,!f.current)return null;let d=c>Kf&&l`<span>${H(c,"group")}</span>
+		</div>`}var sd=6,ni=100;function rd({queue:{queue:e,groups:t,limits:n}}){let[o,s]=j(!1),r=le(oe("queues",e,"groups"),{limit:o?ni:sd}),a=B(t>0?r:"",Te),{groups:i=[],total:c=0}=a.data??{},f=ue(!1);if(f.current||=
+t>0||!!n.group_concurrency||!!n.group_rate,!f.current)return null;let d=c>sd&&l`<span>${W(c,"group")}</span>
 		<button class="link" onClick=${()=>s(!o)}>
-			${o?"Show fewer":c>Xa?`Show ${M(Xa)}`:"Show all"}
+			${o?"Show fewer":c>ni?`Show ${M(ni)}`:"Show all"}
 		</button>`;return l`<${L} title="Largest groups" aside=${d}>
-		${t>0&&!a.data?l`<${ne} of=${a} />`:i.length===0&&l`<${oe} title="No groups now">A group shows while it has jobs to run.<//>`}
-		${i.length>0&&l`<${Hg} queue=${e} groups=${i} />`}
-	<//>`}function Hg({queue:e,groups:t}){let n=[{title:"Group",cell:({group:o,held_until:s,waits_for:r})=>l`<div class="with-badge">
-					<a class="row" href=${A("jobs",{queue:e,group:o})} title=${o}><bdi>${o}</bdi></a>
+		${t>0&&!a.data?l`<${ne} of=${a} />`:i.length===0&&l`<${se} title="No groups now">A group shows while it has jobs to run.<//>`}
+		${i.length>0&&l`<${Kg} queue=${e} groups=${i} />`}
+	<//>`}function Kg({queue:e,groups:t}){let n=[{title:"Group",cell:({group:o,held_until:s,waits_for:r})=>l`<div class="with-badge">
+					<a class="row" href=${E("jobs",{queue:e,group:o})} title=${o}><bdi>${o}</bdi></a>
 				</div>
 				<p class=${s?"warn":"muted"}>
-					${s?`Held for ${Ne(E(s)-st())}`:Xr(r)}
-				</p>`},{title:"Ready",style:"number w6",cell:({group:o,pending:s})=>l`<${jn} n=${s} label="ready in ${o}"
-				href=${A("jobs",{queue:e,group:o,state:"ready"})} />`},{title:xt.reserved,style:"number w6 small",cell:({group:o,reserved:s})=>l`<${jn} n=${s} label="running in ${o}"
-				href=${A("jobs",{queue:e,group:o,state:"reserved"})} />`},Xe()&&{title:"Actions",style:"buttons w7",cell:o=>l`<${ei} queue=${e} group=${o.group} held=${!!o.held_until} style="small" />`}];return l`<${ye} label="Largest groups" columns=${n} rows=${t}
-		id=${o=>o.group} />`}function ei({queue:e,group:t,held:n,style:o}){let s=async()=>(await we("POST",ie("queues",e,"resume"),{group:t}),{text:`Resumed the group ${t}.`});return n?l`<${tt} verb="Resume" of="the group ${t}" act=${s} style=${o} />`:
-l`<${co} label="Hold…" of="the group ${t}" style=${o} verb="Hold" act=${async a=>(await we("POST",ie("queues",e,"pause"),{group:t,for:Number(a.for)}),`The group ${t} is held for ${Ne(Number(a.for))}\
+					${s?`Held for ${Oe(N(s)-lt())}`:el(r)}
+				</p>`},{title:"Ready",style:"number w6",cell:({group:o,pending:s})=>l`<${bn} n=${s} label="ready in ${o}"
+				href=${E("jobs",{queue:e,group:o,state:"ready"})} />`},{title:xt.reserved,style:"number w6 small",cell:({group:o,reserved:s})=>l`<${bn} n=${s} label="running in ${o}"
+				href=${E("jobs",{queue:e,group:o,state:"reserved"})} />`},We()&&{title:"Actions",style:"buttons w7",cell:o=>l`<${oi} queue=${e} group=${o.group} held=${!!o.held_until} style="small" />`}];return l`<${_e} label="Largest groups" columns=${n} rows=${t}
+		id=${o=>o.group} />`}function oi({queue:e,group:t,held:n,style:o}){let s=async()=>(await $e("POST",oe("queues",e,"resume"),{group:t}),{text:`Resumed the group ${t}.`});return n?l`<${Je} verb="Resume" of="the group ${t}" act=${s} style=${o} />`:
+l`<${qn} label="Hold…" of="the group ${t}" style=${o} verb="Hold" act=${async a=>(await $e("POST",oe("queues",e,"pause"),{group:t,for:Number(a.for)}),`The group ${t} is held for ${Oe(Number(a.for))}\
 .`)}
 			title=${l`Hold the group <bdi>${t}</bdi>`}>
 		<p>What runs now will finish. Its other jobs wait, and spend no attempt. The rest of ${e} goes on.</p>
-		<${ir} />
-	<//>`}function ti(e){let{data:t,problem:n}=j(ae("forecasts",{queue:e}),Te);return o=>o.pending>0&&!n?t?.forecasts.find(s=>s.queue===o.queue):void 0}function jg(e){let t=e<60?5:e<3600?60:600;return Ne(Math.max(
-Math.round(e/t),1)*t).replaceAll(" ","\xA0")}function ni({outlook:e,clears_in:t,per_minute:n}){switch(e){case"clears":return`clears in about ${jg(t??0)}`;case"grows":return`grows by ${et(n)} a minute`;case"\
-steady":return"hardly changes";case"unserved":return"stays without a worker";case"unknown":return"has no forecast yet";default:return`stays while ${e}`}}var zg="uplot",Vg="u-hz",Ug="u-vt",Jg="u-title",Gg="u-wrap",Qg="u-under",Kg="u-over",Yg="u-axis",Io="u-off",Zg="u-select",Xg="u-cursor-x",eb="u-cursor-y",tb="u-cursor-pt",nb="u-legend",ob="u-live",sb="\
-u-inline",rb="u-series",lb="u-marker",Zf="u-label",ab="u-value",ur="width",fr="height";var Xf="bottom",_s="left",oi="right",wi="#000",ed=wi+"0",si="mousemove",td="mousedown",ri="mouseup",nd="mouseenter",od="mouseleave",sd="dblclick",ib="resize",cb="scroll",rd="change",ml="dppxchange",yi="\
---",Ts=typeof window<"u",ui=Ts?document:null,ys=Ts?window:null,ub=Ts?navigator:null,Ae,ul;function fi(){let e=devicePixelRatio;Ae!=e&&(Ae=e,ul&&pi(rd,ul,fi),ul=matchMedia(`(min-resolution: ${Ae-.001}d\
-ppx) and (max-resolution: ${Ae+.001}dppx)`),Wo(rd,ul,fi),ys.dispatchEvent(new CustomEvent(ml)))}function en(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function di(e,t){let n=e.classList;
-n.contains(t)&&n.remove(t)}function Qe(e,t,n){e.style[t]=n+"px"}function _n(e,t,n,o){let s=ui.createElement(e);return t!=null&&en(s,t),n?.insertBefore(s,o),s}function fn(e,t){return _n("div",e,t)}var ld=new WeakMap;
-function An(e,t,n,o,s){let r="translate("+t+"px,"+n+"px)",a=ld.get(e);r!=a&&(e.style.transform=r,ld.set(e,r),t<0||n<0||t>o||n>s?en(e,Io):di(e,Io))}var ad=new WeakMap;function id(e,t,n){let o=t+n,s=ad.
-get(e);o!=s&&(ad.set(e,o),e.style.background=t,e.style.borderColor=n)}var cd=new WeakMap;function ud(e,t,n,o){let s=t+""+n,r=cd.get(e);s!=r&&(cd.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.
-marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var vi={passive:!0},fb={...vi,capture:!0};function Wo(e,t,n,o){t.addEventListener(e,n,o?fb:vi)}function pi(e,t,n,o){t.removeEventListener(e,n,
-vi)}Ts&&fi();function wn(e,t,n,o){let s;n=n||0,o=o||t.length-1;let r=o<=2147483647;for(;o-n>1;)s=r?n+o>>1:tn((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function Dd(e){return(n,o,s)=>{let r=-1,a=-1;
-for(let i=o;i<=s;i++)if(e(n[i])){r=i;break}for(let i=s;i>=o;i--)if(e(n[i])){a=i;break}return[r,a]}}var Id=e=>e!=null,Wd=e=>e!=null&&e>0,gl=Dd(Id),db=Dd(Wd);function pb(e,t,n,o=0,s=!1){let r=s?db:gl,a=s?
-Wd:Id;[t,n]=r(e,t,n);let i=e[t],c=e[t];if(t>-1)if(o==1)i=e[t],c=e[n];else if(o==-1)i=e[n],c=e[t];else for(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<i?i=d:d>c&&(c=d))}return[i??We,c??-We]}function bl(e,t,n,o){
-let s=pd(e),r=pd(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Jn:Bd,i=s==1?tn:dn,c=r==1?dn:tn,f=i(a($t(e))),d=c(a($t(t))),m=vs(n,f),$=vs(n,d);return n==10&&(f<0&&(m=Be(m,-f)),d<0&&($=Be($,-d))),
-o||n==2?(e=m*s,t=$*r):(e=Vd(e,m),t=_l(t,$)),[e,t]}function ki(e,t,n,o){let s=bl(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var xi=.1,fd={mode:3,pad:xi},pr={pad:0,soft:null,mode:0},mb={min:pr,max:pr};
-function hl(e,t,n,o){return wl(n)?dd(e,t,n):(pr.pad=n,pr.soft=o?0:null,pr.mode=o?3:0,dd(e,t,mb))}function Ee(e,t){return e??t}function hb(e,t,n){for(t=Ee(t,0),n=Ee(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
-t++}return!1}function dd(e,t,n){let o=n.min,s=n.max,r=Ee(o.pad,0),a=Ee(s.pad,0),i=Ee(o.hard,-We),c=Ee(s.hard,We),f=Ee(o.soft,We),d=Ee(s.soft,-We),m=Ee(o.mode,0),$=Ee(s.mode,0),h=t-e,_=Jn(h),x=Wt($t(e),
-$t(t)),v=Jn(x),O=$t(v-_);(h<1e-24||O>10)&&(h=0,(e==0||t==0)&&(h=1e-24,m==2&&f!=We&&(r=0),$==2&&d!=-We&&(a=0)));let k=h||x||1e3,P=Jn(k),S=vs(10,tn(P)),V=k*(h==0?e==0?.1:1:r),F=Be(Vd(e-V,S/10),24),le=e>=
-f&&(m==1||m==3&&F<=f||m==2&&F>=f)?f:We,Y=Wt(i,F<le&&e>=le?le:yn(le,F)),me=k*(h==0?t==0?.1:1:a),Z=Be(_l(t+me,S/10),24),N=t<=d&&($==1||$==3&&Z>=d||$==2&&Z<=d)?d:-We,X=yn(c,Z>N&&t<=N?N:Wt(N,Z));return Y==
-X&&Y==0&&(X=100),[Y,X]}var $b=new Intl.NumberFormat(Ts?ub.language:"en-US"),Si=e=>$b.format(e),nn=Math,pl=nn.PI,$t=nn.abs,tn=nn.floor,ht=nn.round,dn=nn.ceil,yn=nn.min,Wt=nn.max,vs=nn.pow,pd=nn.sign,Jn=nn.
-log10,Bd=nn.log2,gb=(e,t=1)=>nn.sinh(e)*t,li=(e,t=1)=>nn.asinh(e/t),We=1/0;function md(e){return(Jn((e^e>>31)-(e>>31))|0)+1}function mi(e,t,n){return yn(Wt(e,t),n)}function Hd(e){return typeof e=="fun\
-ction"}function ve(e){return Hd(e)?e:()=>e}var bb=()=>{},jd=e=>e,zd=(e,t)=>t,_b=e=>null,hd=e=>!0,$d=(e,t)=>e==t,wb=/\.\d*?(?=9{6,}|0{6,})/gm,Bo=e=>{if(Jd(e)||mo.has(e))return e;let t=`${e}`,n=t.match(
-wb);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,r]=t.split("e");return+`${Bo(s)}e${r}`}return Be(e,o)};function qo(e,t){return Bo(Be(Bo(e/t))*t)}function _l(e,t){return Bo(dn(
-Bo(e/t))*t)}function Vd(e,t){return Bo(tn(Bo(e/t))*t)}function Be(e,t=0){if(Jd(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return ht(o)/n}var mo=new Map;function Ud(e){return((""+e).split(".")[1]||
-"").length}function hr(e,t,n,o){let s=[],r=o.map(Ud);for(let a=t;a<n;a++){let i=$t(a),c=Be(vs(e,a),i);for(let f=0;f<o.length;f++){let d=e==10?+`${o[f]}e${a}`:o[f]*c,m=(a>=0?0:i)+(a>=r[f]?0:r[f]),$=e==
-10?d:Be(d,m);s.push($),mo.set($,m)}}return s}var mr={},Ti=[],ks=[null,null],po=Array.isArray,Jd=Number.isInteger,yb=e=>e===void 0;function gd(e){return typeof e=="string"}function wl(e){let t=!1;if(e!=
-null){let n=e.constructor;t=n==null||n==Object}return t}function vb(e){return e!=null&&typeof e=="object"}var kb=Object.getPrototypeOf(Uint8Array),Gd="__proto__";function xs(e,t=wl){let n;if(po(e)){let o=e.
-find(s=>s!=null);if(po(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=xs(e[s],t)}else n=e.slice()}else if(e instanceof kb)n=e.slice();else if(t(e)){n={};for(let o in e)o!=Gd&&(n[o]=xs(e[o],
-t))}else n=e;return n}function dt(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=Gd&&(wl(e[s])?dt(e[s],xs(o[s])):e[s]=xs(o[s]))}return e}var xb=0,Sb=1,Tb=2;function Ob(e,t,n){
-for(let o=0,s,r=-1;o<t.length;o++){let a=t[o];if(a>r){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[r=s++]=null}}}function Mb(e,t){if(Eb(e)){let a=e[0].slice();for(let i=1;i<e.length;i++)
-a.push(...e[i].slice(1));return Rb(a[0])||(a=Pb(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let c=e[a][0],f=c.length;for(let d=0;d<f;d++)n.add(c[d])}let o=[Array.from(n).sort((a,i)=>a-i)],s=o[0].length,
-r=new Map;for(let a=0;a<s;a++)r.set(o[0][a],a);for(let a=0;a<e.length;a++){let i=e[a],c=i[0];for(let f=1;f<i.length;f++){let d=i[f],m=Array(s).fill(void 0),$=t?t[a][f]:Sb,h=[];for(let _=0;_<d.length;_++){
-let x=d[_],v=r.get(c[_]);x===null?$!=xb&&(m[v]=x,$==Tb&&h.push(v)):m[v]=x}Ob(m,h,s),o.push(m)}}return o}var Cb=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function Pb(e){let t=e[0],
-n=t.length,o=Array(n);for(let r=0;r<o.length;r++)o[r]=r;o.sort((r,a)=>t[r]-t[a]);let s=[];for(let r=0;r<e.length;r++){let a=e[r],i=Array(n);for(let c=0;c<n;c++)i[c]=a[o[c]];s.push(i)}return s}function Eb(e){
-let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let r=0;r<n;r++)if(s[r]!=t[r])return!1}}return!0}function Rb(e,t=100){let n=e.length;if(n<=1)return!0;
-let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=o)return!0;let r=Wt(1,tn((s-o+1)/t));for(let a=e[o],i=o+r;i<=s;i+=r){let c=e[i];if(c!=null){if(c<=a)return!1;a=c}}return!0}var Qd=[
-"January","February","March","April","May","June","July","August","September","October","November","December"],Kd=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function Yd(e){
-return e.slice(0,3)}var Nb=Kd.map(Yd),Ab=Qd.map(Yd),Lb={MMMM:Qd,MMM:Ab,WWWW:Kd,WWW:Nb};function cr(e){return(e<10?"0":"")+e}function Fb(e){return(e<10?"00":e<100?"0":"")+e}var qb={YYYY:e=>e.getFullYear(),
+		<${Fo} />
+	<//>`}function si(e){let{data:t,problem:n}=B(le("forecasts",{queue:e}),Te);return o=>o.pending>0&&!n?t?.forecasts.find(s=>s.queue===o.queue):void 0}function Yg(e){let t=e<60?5:e<3600?60:600;return Oe(Math.max(
+Math.round(e/t),1)*t).replaceAll(" ","\xA0")}function ri({outlook:e,clears_in:t,per_minute:n}){switch(e){case"clears":return`clears in about ${Yg(t??0)}`;case"grows":return`grows by ${nt(n)} a minute`;case"\
+steady":return"hardly changes";case"unserved":return"stays without a worker";case"unknown":return"has no forecast yet";default:return`stays while ${e}`}}var Zg="uplot",Xg="u-hz",eb="u-vt",tb="u-title",nb="u-wrap",ob="u-under",sb="u-over",rb="u-axis",Wo="u-off",lb="u-select",ab="u-cursor-x",ib="u-cursor-y",cb="u-cursor-pt",ub="u-legend",fb="u-live",db="\
+u-inline",pb="u-series",mb="u-marker",ld="u-label",$b="u-value",ur="width",fr="height";var ad="bottom",ws="left",li="right",ki="#000",id=ki+"0",ai="mousemove",cd="mousedown",ii="mouseup",ud="mouseenter",fd="mouseleave",dd="dblclick",hb="resize",gb="scroll",pd="change",hl="dppxchange",xi="\
+--",Os=typeof window<"u",pi=Os?document:null,vs=Os?window:null,bb=Os?navigator:null,Re,dl;function mi(){let e=devicePixelRatio;Re!=e&&(Re=e,dl&&hi(pd,dl,mi),dl=matchMedia(`(min-resolution: ${Re-.001}d\
+ppx) and (max-resolution: ${Re+.001}dppx)`),Bo(pd,dl,mi),vs.dispatchEvent(new CustomEvent(hl)))}function en(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function $i(e,t){let n=e.classList;
+n.contains(t)&&n.remove(t)}function Ze(e,t,n){e.style[t]=n+"px"}function yn(e,t,n,o){let s=pi.createElement(e);return t!=null&&en(s,t),n?.insertBefore(s,o),s}function fn(e,t){return yn("div",e,t)}var md=new WeakMap;
+function Fn(e,t,n,o,s){let r="translate("+t+"px,"+n+"px)",a=md.get(e);r!=a&&(e.style.transform=r,md.set(e,r),t<0||n<0||t>o||n>s?en(e,Wo):$i(e,Wo))}var $d=new WeakMap;function hd(e,t,n){let o=t+n,s=$d.
+get(e);o!=s&&($d.set(e,o),e.style.background=t,e.style.borderColor=n)}var gd=new WeakMap;function bd(e,t,n,o){let s=t+""+n,r=gd.get(e);s!=r&&(gd.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.
+marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var Si={passive:!0},_b={...Si,capture:!0};function Bo(e,t,n,o){t.addEventListener(e,n,o?_b:Si)}function hi(e,t,n,o){t.removeEventListener(e,n,
+Si)}Os&&mi();function vn(e,t,n,o){let s;n=n||0,o=o||t.length-1;let r=o<=2147483647;for(;o-n>1;)s=r?n+o>>1:tn((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function Ud(e){return(n,o,s)=>{let r=-1,a=-1;
+for(let i=o;i<=s;i++)if(e(n[i])){r=i;break}for(let i=s;i>=o;i--)if(e(n[i])){a=i;break}return[r,a]}}var Jd=e=>e!=null,Gd=e=>e!=null&&e>0,_l=Ud(Jd),wb=Ud(Gd);function yb(e,t,n,o=0,s=!1){let r=s?wb:_l,a=s?
+Gd:Jd;[t,n]=r(e,t,n);let i=e[t],c=e[t];if(t>-1)if(o==1)i=e[t],c=e[n];else if(o==-1)i=e[n],c=e[t];else for(let f=t;f<=n;f++){let d=e[f];a(d)&&(d<i?i=d:d>c&&(c=d))}return[i??He,c??-He]}function wl(e,t,n,o){
+let s=yd(e),r=yd(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Gn:Qd,i=s==1?tn:dn,c=r==1?dn:tn,f=i(a(ht(e))),d=c(a(ht(t))),m=ks(n,f),h=ks(n,d);return n==10&&(f<0&&(m=je(m,-f)),d<0&&(h=je(h,-d))),
+o||n==2?(e=m*s,t=h*r):(e=Xd(e,m),t=yl(t,h)),[e,t]}function Ti(e,t,n,o){let s=wl(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var Oi=.1,_d={mode:3,pad:Oi},pr={pad:0,soft:null,mode:0},vb={min:pr,max:pr};
+function gl(e,t,n,o){return vl(n)?wd(e,t,n):(pr.pad=n,pr.soft=o?0:null,pr.mode=o?3:0,wd(e,t,vb))}function Ee(e,t){return e??t}function kb(e,t,n){for(t=Ee(t,0),n=Ee(n,e.length-1);t<=n;){if(e[t]!=null)return!0;
+t++}return!1}function wd(e,t,n){let o=n.min,s=n.max,r=Ee(o.pad,0),a=Ee(s.pad,0),i=Ee(o.hard,-He),c=Ee(s.hard,He),f=Ee(o.soft,He),d=Ee(s.soft,-He),m=Ee(o.mode,0),h=Ee(s.mode,0),$=t-e,w=Gn($),y=Wt(ht(e),
+ht(t)),k=Gn(y),O=ht(k-w);($<1e-24||O>10)&&($=0,(e==0||t==0)&&($=1e-24,m==2&&f!=He&&(r=0),h==2&&d!=-He&&(a=0)));let x=$||y||1e3,C=Gn(x),S=ks(10,tn(C)),V=x*($==0?e==0?.1:1:r),q=je(Xd(e-V,S/10),24),ce=e>=
+f&&(m==1||m==3&&q<=f||m==2&&q>=f)?f:He,Y=Wt(i,q<ce&&e>=ce?ce:kn(ce,q)),me=x*($==0?t==0?.1:1:a),Z=je(yl(t+me,S/10),24),R=t<=d&&(h==1||h==3&&Z>=d||h==2&&Z<=d)?d:-He,X=kn(c,Z>R&&t<=R?R:Wt(R,Z));return Y==
+X&&Y==0&&(X=100),[Y,X]}var xb=new Intl.NumberFormat(Os?bb.language:"en-US"),Mi=e=>xb.format(e),nn=Math,$l=nn.PI,ht=nn.abs,tn=nn.floor,$t=nn.round,dn=nn.ceil,kn=nn.min,Wt=nn.max,ks=nn.pow,yd=nn.sign,Gn=nn.
+log10,Qd=nn.log2,Sb=(e,t=1)=>nn.sinh(e)*t,ci=(e,t=1)=>nn.asinh(e/t),He=1/0;function vd(e){return(Gn((e^e>>31)-(e>>31))|0)+1}function gi(e,t,n){return kn(Wt(e,t),n)}function Kd(e){return typeof e=="fun\
+ction"}function ve(e){return Kd(e)?e:()=>e}var Tb=()=>{},Yd=e=>e,Zd=(e,t)=>t,Ob=e=>null,kd=e=>!0,xd=(e,t)=>e==t,Mb=/\.\d*?(?=9{6,}|0{6,})/gm,Ho=e=>{if(tp(e)||mo.has(e))return e;let t=`${e}`,n=t.match(
+Mb);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,r]=t.split("e");return+`${Ho(s)}e${r}`}return je(e,o)};function Do(e,t){return Ho(je(Ho(e/t))*t)}function yl(e,t){return Ho(dn(
+Ho(e/t))*t)}function Xd(e,t){return Ho(tn(Ho(e/t))*t)}function je(e,t=0){if(tp(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return $t(o)/n}var mo=new Map;function ep(e){return((""+e).split(".")[1]||
+"").length}function $r(e,t,n,o){let s=[],r=o.map(ep);for(let a=t;a<n;a++){let i=ht(a),c=je(ks(e,a),i);for(let f=0;f<o.length;f++){let d=e==10?+`${o[f]}e${a}`:o[f]*c,m=(a>=0?0:i)+(a>=r[f]?0:r[f]),h=e==
+10?d:je(d,m);s.push(h),mo.set(h,m)}}return s}var mr={},Pi=[],xs=[null,null],po=Array.isArray,tp=Number.isInteger,Pb=e=>e===void 0;function Sd(e){return typeof e=="string"}function vl(e){let t=!1;if(e!=
+null){let n=e.constructor;t=n==null||n==Object}return t}function Cb(e){return e!=null&&typeof e=="object"}var Nb=Object.getPrototypeOf(Uint8Array),np="__proto__";function Ss(e,t=vl){let n;if(po(e)){let o=e.
+find(s=>s!=null);if(po(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=Ss(e[s],t)}else n=e.slice()}else if(e instanceof Nb)n=e.slice();else if(t(e)){n={};for(let o in e)o!=np&&(n[o]=Ss(e[o],
+t))}else n=e;return n}function dt(e){let t=arguments;for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=np&&(vl(e[s])?dt(e[s],Ss(o[s])):e[s]=Ss(o[s]))}return e}var Eb=0,Ab=1,Rb=2;function Lb(e,t,n){
+for(let o=0,s,r=-1;o<t.length;o++){let a=t[o];if(a>r){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[r=s++]=null}}}function qb(e,t){if(Ib(e)){let a=e[0].slice();for(let i=1;i<e.length;i++)
+a.push(...e[i].slice(1));return Wb(a[0])||(a=Db(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let c=e[a][0],f=c.length;for(let d=0;d<f;d++)n.add(c[d])}let o=[Array.from(n).sort((a,i)=>a-i)],s=o[0].length,
+r=new Map;for(let a=0;a<s;a++)r.set(o[0][a],a);for(let a=0;a<e.length;a++){let i=e[a],c=i[0];for(let f=1;f<i.length;f++){let d=i[f],m=Array(s).fill(void 0),h=t?t[a][f]:Ab,$=[];for(let w=0;w<d.length;w++){
+let y=d[w],k=r.get(c[w]);y===null?h!=Eb&&(m[k]=y,h==Rb&&$.push(k)):m[k]=y}Lb(m,$,s),o.push(m)}}return o}var Fb=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function Db(e){let t=e[0],
+n=t.length,o=Array(n);for(let r=0;r<o.length;r++)o[r]=r;o.sort((r,a)=>t[r]-t[a]);let s=[];for(let r=0;r<e.length;r++){let a=e[r],i=Array(n);for(let c=0;c<n;c++)i[c]=a[o[c]];s.push(i)}return s}function Ib(e){
+let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let r=0;r<n;r++)if(s[r]!=t[r])return!1}}return!0}function Wb(e,t=100){let n=e.length;if(n<=1)return!0;
+let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=o)return!0;let r=Wt(1,tn((s-o+1)/t));for(let a=e[o],i=o+r;i<=s;i+=r){let c=e[i];if(c!=null){if(c<=a)return!1;a=c}}return!0}var op=[
+"January","February","March","April","May","June","July","August","September","October","November","December"],sp=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function rp(e){
+return e.slice(0,3)}var Bb=sp.map(rp),Hb=op.map(rp),jb={MMMM:op,MMM:Hb,WWWW:sp,WWW:Bb};function cr(e){return(e<10?"0":"")+e}function zb(e){return(e<10?"00":e<100?"0":"")+e}var Vb={YYYY:e=>e.getFullYear(),
 YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>cr(e.getMonth()+1),M:e=>e.getMonth()+1,DD:e=>cr(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.
 getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>cr(e.getHours()),H:e=>e.getHours(),h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.
-getHours()>=12?"p":"a",mm:e=>cr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>cr(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>Fb(e.getMilliseconds())};function Oi(e,t){t=t||Lb;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
-s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?qb[s[1]]:s[0]);return r=>{let a="";for(let i=0;i<n.length;i++)a+=typeof n[i]=="string"?n[i]:n[i](r,t);return a}}var Db=new Intl.DateTimeFormat().resolvedOptions().
-timeZone;function Ib(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==Db?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),
-n}var Zd=e=>e%1==0,$l=[1,2,2.5,5],Wb=hr(10,-32,0,$l),Xd=hr(10,0,32,$l),Bb=Xd.filter(Zd),Do=Wb.concat(Xd),Mi=`
-`,ep="{YYYY}",bd=Mi+ep,tp="{M}/{D}",dr=Mi+tp,fl=dr+"/{YY}",np="{aa}",Hb="{h}:{mm}",ws=Hb+np,_d=Mi+ws,wd=":{ss}",Fe=null;function op(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?hr(10,0,3,
-$l).filter(Zd):hr(10,-3,0,$l)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
-f=[[a,ep,Fe,Fe,Fe,Fe,Fe,Fe,1],[s*28,"{MMM}",bd,Fe,Fe,Fe,Fe,Fe,1],[s,tp,bd,Fe,Fe,Fe,Fe,Fe,1],[o,"{h}"+np,fl,Fe,dr,Fe,Fe,Fe,1],[n,ws,fl,Fe,dr,Fe,Fe,Fe,1],[t,wd,fl+" "+ws,Fe,dr+" "+ws,Fe,_d,Fe,1],[e,wd+"\
-.{fff}",fl+" "+ws,Fe,dr+" "+ws,Fe,_d,Fe,1]];function d(m){return($,h,_,x,v,O)=>{let k=[],P=v>=a,S=v>=r&&v<a,V=m(_),F=Be(V*e,3),le=ai(V.getFullYear(),P?0:V.getMonth(),S||P?1:V.getDate()),Y=Be(le*e,3);if(S||
-P){let me=S?v/r:0,Z=P?v/a:0,N=F==Y?F:Be(ai(le.getFullYear()+Z,le.getMonth()+me,1)*e,3),X=new Date(ht(N/e)),D=X.getFullYear(),te=X.getMonth();for(let K=0;N<=x;K++){let ke=ai(D+Z*K,te+me*K,1),G=ke-m(Be(
-ke*e,3));N=Be((+ke+G)*e,3),N<=x&&k.push(N)}}else{let me=v>=s?s:v,Z=tn(_)-tn(F),N=Y+Z+_l(F-Y,me);k.push(N);let X=m(N),D=X.getHours()+X.getMinutes()/n+X.getSeconds()/o,te=v/o,K=$.axes[h]._space,ke=O/K;for(;N=
-Be(N+v,e==1?0:3),!(N>x);)if(te>1){let G=tn(Be(D+te,6))%24,Me=m(N).getHours()-G;Me>1&&(Me=-1),N-=Me*o,D=(D+te)%24;let qe=k[k.length-1];Be((N-qe)/v,3)*ke>=.7&&k.push(N)}else k.push(N)}return k}}return[c,
-f,d]}var[jb,zb,Vb]=op(1),[Ub,Jb,Gb]=op(.001);hr(2,-53,53,[1]);function yd(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function vd(e,t){return(n,o,s,r,a)=>{let i=t.
-find(_=>a>=_[0])||t[t.length-1],c,f,d,m,$,h;return o.map(_=>{let x=e(_),v=x.getFullYear(),O=x.getMonth(),k=x.getDate(),P=x.getHours(),S=x.getMinutes(),V=x.getSeconds(),F=v!=c&&i[2]||O!=f&&i[3]||k!=d&&
-i[4]||P!=m&&i[5]||S!=$&&i[6]||V!=h&&i[7]||i[1];return c=v,f=O,d=k,m=P,$=S,h=V,F(x)})}}function Qb(e,t){let n=Oi(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function ai(e,t,n){return new Date(e,t,n)}function kd(e,t){
-return t(e)}var Kb="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function xd(e,t){return(n,o,s,r)=>r==null?yi:t(e(o))}function Yb(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?n.points.stroke(e,
-t):null}function Zb(e,t){return e.series[t].fill(e,t)}var Xb={show:!0,live:!0,isolate:!1,mount:bb,markers:{show:!0,width:2,stroke:Yb,fill:Zb,dash:"solid"},idx:null,idxs:null,values:[]};function e0(e,t){
-let n=e.cursor.points,o=fn(),s=n.size(e,t);Qe(o,ur,s),Qe(o,fr,s);let r=s/-2;Qe(o,"marginLeft",r),Qe(o,"marginTop",r);let a=n.width(e,t,s);return a&&Qe(o,"borderWidth",a),o}function t0(e,t){let n=e.series[t].
-points;return n._fill||n._stroke}function n0(e,t){let n=e.series[t].points;return n._stroke||n._fill}function o0(e,t){return e.series[t].points.size}var ii=[0,0];function s0(e,t,n){return ii[0]=t,ii[1]=
-n,ii}function dl(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function ci(e,t,n,o=!0){return s=>{(!o||s.target==t)&&n(s)}}var r0={show:!0,x:!0,y:!0,lock:!1,move:s0,points:{one:!1,show:e0,
-size:o0,width:0,stroke:n0,fill:t0},bind:{mousedown:dl,mouseup:dl,click:dl,dblclick:dl,mousemove:ci,mouseleave:ci,mouseenter:ci},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),
-t.stopImmediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,s)=>o-s,prox:-1,bias:0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,event:null},sp={show:!0,
-stroke:"rgba(0,0,0,0.07)",width:2},Ci=dt({},sp,{filter:zd}),rp=dt({},Ci,{size:10}),lp=dt({},sp,{show:!1}),Pi='12px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", s\
-ans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',ap="bold "+Pi,ip=1.5,Sd={show:!0,scale:"x",stroke:wi,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ap,
-side:2,grid:Ci,ticks:rp,border:lp,font:Pi,lineGap:ip,rotate:0},l0="Value",a0="Time",Td={show:!0,scale:"x",auto:!1,sorted:1,min:We,max:-We,idxs:[]};function i0(e,t,n,o,s){return t.map(r=>r==null?"":Si(
-r))}function c0(e,t,n,o,s,r,a){let i=[],c=mo.get(s)||0;n=a?n:Be(_l(n,s),c);for(let f=n;f<=o;f=Be(f+s,c))i.push(Object.is(f,-0)?0:f);return i}function hi(e,t,n,o,s,r,a){let i=[],c=e.scales[e.axes[t].scale].
-log,f=c==10?Jn:Bd,d=tn(f(n));s=vs(c,d),c==10&&(s=Do[wn(s,Do)]);let m=n,$=s*c;c==10&&($=Do[wn($,Do)]);do i.push(m),m=m+s,c==10&&!mo.has(m)&&(m=Be(m,mo.get(s))),m>=$&&(s=m,$=s*c,c==10&&($=Do[wn($,Do)]));while(m<=
-o);return i}function u0(e,t,n,o,s,r,a){let c=e.scales[e.axes[t].scale].asinh,f=o>c?hi(e,t,Wt(c,n),o,s):[c],d=o>=0&&n<=0?[0]:[];return(n<-c?hi(e,t,Wt(c,-o),-n,s):[c]).reverse().map($=>-$).concat(d,f)}var cp=/./,
-f0=/[12357]/,d0=/[125]/,Od=/1/,$i=(e,t,n,o)=>e.map((s,r)=>t==4&&s==0||r%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function p0(e,t,n,o,s){let r=e.axes[n],a=r.scale,i=e.scales[a],c=e.valToPos,f=r.
-_space,d=c(10,a),m=c(9,a)-d>=f?cp:c(7,a)-d>=f?f0:c(5,a)-d>=f?d0:Od;if(m==Od){let $=$t(c(1,a)-d);if($<f)return $i(t.slice().reverse(),i.distr,m,dn(f/$)).reverse()}return $i(t,i.distr,m,1)}function m0(e,t,n,o,s){
-let r=e.axes[n],a=r.scale,i=r._space,c=e.valToPos,f=$t(c(1,a)-c(2,a));return f<i?$i(t.slice().reverse(),3,cp,dn(i/f)).reverse():t}function h0(e,t,n,o){return o==null?yi:t==null?"":Si(t)}var Md={show:!0,
-scale:"y",stroke:wi,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:ap,side:3,grid:Ci,ticks:rp,border:lp,font:Pi,lineGap:ip,rotate:0};function $0(e,t){let n=3+(e||1)*2;return Be(n*t,
-3)}function g0(e,t){let{scale:n,idxs:o}=e.series[0],s=e._data[0],r=e.valToPos(s[o[0]],n,!0),a=e.valToPos(s[o[1]],n,!0),i=$t(a-r),c=e.series[t],f=i/(c.points.space*Ae);return o[1]-o[0]<=f}var Cd={scale:null,
-auto:!0,sorted:0,min:We,max:-We},up=(e,t,n,o,s)=>s,Pd={show:!0,auto:!0,sorted:0,gaps:up,alpha:1,facets:[dt({},Cd,{scale:"x"}),dt({},Cd,{scale:"y"})]},Ed={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
-gaps:up,alpha:1,points:{show:g0,filter:null},values:null,min:We,max:-We,idxs:[],path:null,clip:null};function b0(e,t,n,o,s){return n/10}var fp={time:!0,auto:!0,distr:1,log:10,asinh:1,min:null,max:null,
-dir:1,ori:0},_0=dt({},fp,{time:!1,ori:1}),Rd={};function dp(e,t){let n=Rd[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,r,a,i,c,f){for(let d=0;d<
-n.plots.length;d++)n.plots[d]!=s&&n.plots[d].pub(o,s,r,a,i,c,f)}},e!=null&&(Rd[e]=n)),n}var Ss=1,gi=2;function Ho(e,t,n){let o=e.mode,s=e.series[t],r=o==2?e._data[t]:e._data,a=e.scales,i=e.bbox,c=r[0],
-f=o==2?r[1]:r[t],d=o==2?a[s.facets[0].scale]:a[e.series[0].scale],m=o==2?a[s.facets[1].scale]:a[s.scale],$=i.left,h=i.top,_=i.width,x=i.height,v=e.valToPosH,O=e.valToPosV;return d.ori==0?n(s,c,f,d,m,v,
-O,$,h,_,x,vl,Os,xl,mp,$p):n(s,c,f,d,m,O,v,h,$,x,_,kl,Ms,Ni,hp,gp)}function Ei(e,t){let n=0,o=0,s=Ee(e.bands,Ti);for(let r=0;r<s.length;r++){let a=s[r];a.series[0]==t?n=a.dir:a.series[1]==t&&(a.dir==1?
-o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function w0(e,t,n,o,s){let r=e.mode,a=e.series[t],i=r==2?a.facets[1].scale:a.scale,c=e.scales[i];return s==-1?c.min:s==1?c.max:c.distr==3?c.dir==1?c.min:c.
-max:0}function Gn(e,t,n,o,s,r){return Ho(e,t,(a,i,c,f,d,m,$,h,_,x,v)=>{let O=a.pxRound,k=f.dir*(f.ori==0?1:-1),P=f.ori==0?Os:Ms,S,V;k==1?(S=n,V=o):(S=o,V=n);let F=O(m(i[S],f,x,h)),le=O($(c[S],d,v,_)),
-Y=O(m(i[V],f,x,h)),me=O($(r==1?d.max:d.min,d,v,_)),Z=new Path2D(s);return P(Z,Y,me),P(Z,F,me),P(Z,F,le),Z})}function yl(e,t,n,o,s,r){let a=null;if(e.length>0){a=new Path2D;let i=t==0?xl:Ni,c=n;for(let m=0;m<
-e.length;m++){let $=e[m];if($[1]>$[0]){let h=$[0]-c;h>0&&i(a,c,o,h,o+r),c=$[1]}}let f=n+s-c,d=10;f>0&&i(a,c,o-d/2,f,o+r+d)}return a}function y0(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
-function Ri(e,t,n,o,s,r,a){let i=[],c=e.length;for(let f=s==1?n:o;f>=n&&f<=o;f+=s)if(t[f]===null){let m=f,$=f;if(s==1)for(;++f<=o&&t[f]===null;)$=f;else for(;--f>=n&&t[f]===null;)$=f;let h=r(e[m]),_=$==
-m?h:r(e[$]),x=m-s;h=a<=0&&x>=0&&x<c?r(e[x]):h;let O=$+s;_=a>=0&&O>=0&&O<c?r(e[O]):_,_>=h&&i.push([h,_])}return i}function Nd(e){return e==0?jd:e==1?ht:t=>qo(t,e)}function pp(e){let t=e==0?vl:kl,n=e==0?
-(s,r,a,i,c,f)=>{s.arcTo(r,a,i,c,f)}:(s,r,a,i,c,f)=>{s.arcTo(a,r,c,i,f)},o=e==0?(s,r,a,i,c)=>{s.rect(r,a,i,c)}:(s,r,a,i,c)=>{s.rect(a,r,c,i)};return(s,r,a,i,c,f=0,d=0)=>{f==0&&d==0?o(s,r,a,i,c):(f=yn(f,
-i/2,c/2),d=yn(d,i/2,c/2),t(s,r+f,a),n(s,r+i,a,r+i,a+c,f),n(s,r+i,a+c,r,a+c,d),n(s,r,a+c,r,a,d),n(s,r,a,r+i,a,f),s.closePath())}}var vl=(e,t,n)=>{e.moveTo(t,n)},kl=(e,t,n)=>{e.moveTo(n,t)},Os=(e,t,n)=>{
-e.lineTo(t,n)},Ms=(e,t,n)=>{e.lineTo(n,t)},xl=pp(0),Ni=pp(1),mp=(e,t,n,o,s,r)=>{e.arc(t,n,o,s,r)},hp=(e,t,n,o,s,r)=>{e.arc(n,t,o,s,r)},$p=(e,t,n,o,s,r,a)=>{e.bezierCurveTo(t,n,o,s,r,a)},gp=(e,t,n,o,s,r,a)=>{
-e.bezierCurveTo(n,t,s,o,a,r)};function bp(e){return(t,n,o,s,r)=>Ho(t,n,(a,i,c,f,d,m,$,h,_,x,v)=>{let{pxRound:O,points:k}=a,P,S;f.ori==0?(P=vl,S=mp):(P=kl,S=hp);let V=Be(k.width*Ae,3),F=(k.size-k.width)/
-2*Ae,le=Be(F*2,3),Y=new Path2D,me=new Path2D,{left:Z,top:N,width:X,height:D}=t.bbox;xl(me,Z-le,N-le,X+le*2,D+le*2);let te=K=>{if(c[K]!=null){let ke=O(m(i[K],f,x,h)),G=O($(c[K],d,v,_));P(Y,ke+F,G),S(Y,
-ke,G,F,0,pl*2)}};if(r)r.forEach(te);else for(let K=o;K<=s;K++)te(K);return{stroke:V>0?Y:null,fill:Y,clip:me,flags:Ss|gi}})}function _p(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
-e(t,n,s),e(t,n,a))}}var v0=_p(Os),k0=_p(Ms);function wp(e){let t=Ee(e?.alignGaps,0);return(n,o,s,r)=>Ho(n,o,(a,i,c,f,d,m,$,h,_,x,v)=>{[s,r]=gl(c,s,r);let O=a.pxRound,k=D=>O(m(D,f,x,h)),P=D=>O($(D,d,v,
-_)),S,V;f.ori==0?(S=Os,V=v0):(S=Ms,V=k0);let F=f.dir*(f.ori==0?1:-1),le={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:Ss},Y=le.stroke,me=!1;if(r-s>=x*4){let D=U=>n.posToVal(U,f.key,
-!0),te=null,K=null,ke,G,Bt,Ke=k(i[F==1?s:r]),Me=k(i[s]),qe=k(i[r]),he=D(F==1?Me+1:qe-1);for(let U=F==1?s:r;U>=s&&U<=r;U+=F){let pt=i[U],Ye=(F==1?pt<he:pt>he)?Ke:k(pt),Le=c[U];Ye==Ke?Le!=null?(G=Le,te==
-null?(S(Y,Ye,P(G)),ke=te=K=G):G<te?te=G:G>K&&(K=G)):Le===null&&(me=!0):(te!=null&&V(Y,Ke,P(te),P(K),P(ke),P(G)),Le!=null?(G=Le,S(Y,Ye,P(G)),te=K=ke=G):(te=K=null,Le===null&&(me=!0)),Ke=Ye,he=D(Ke+F))}
-te!=null&&te!=K&&Bt!=Ke&&V(Y,Ke,P(te),P(K),P(ke),P(G))}else for(let D=F==1?s:r;D>=s&&D<=r;D+=F){let te=c[D];te===null?me=!0:te!=null&&S(Y,k(i[D]),P(te))}let[N,X]=Ei(n,o);if(a.fill!=null||N!=0){let D=le.
-fill=new Path2D(Y),te=a.fillTo(n,o,a.min,a.max,N),K=P(te),ke=k(i[s]),G=k(i[r]);F==-1&&([G,ke]=[ke,G]),S(D,G,K),S(D,ke,K)}if(!a.spanGaps){let D=[];me&&D.push(...Ri(i,c,s,r,F,k,t)),le.gaps=D=a.gaps(n,o,
-s,r,D),le.clip=yl(D,f.ori,h,_,x,v)}return X!=0&&(le.band=X==2?[Gn(n,o,s,r,Y,-1),Gn(n,o,s,r,Y,1)]:Gn(n,o,s,r,Y,X)),le})}function x0(e){let t=Ee(e.align,1),n=Ee(e.ascDesc,!1),o=Ee(e.alignGaps,0),s=Ee(e.
-extend,!1);return(r,a,i,c)=>Ho(r,a,(f,d,m,$,h,_,x,v,O,k,P)=>{[i,c]=gl(m,i,c);let S=f.pxRound,{left:V,width:F}=r.bbox,le=Me=>S(_(Me,$,k,v)),Y=Me=>S(x(Me,h,P,O)),me=$.ori==0?Os:Ms,Z={stroke:new Path2D,fill:null,
-clip:null,band:null,gaps:null,flags:Ss},N=Z.stroke,X=$.dir*($.ori==0?1:-1),D=Y(m[X==1?i:c]),te=le(d[X==1?i:c]),K=te,ke=te;s&&t==-1&&(ke=V,me(N,ke,D)),me(N,te,D);for(let Me=X==1?i:c;Me>=i&&Me<=c;Me+=X){
-let qe=m[Me];if(qe==null)continue;let he=le(d[Me]),U=Y(qe);t==1?me(N,he,D):me(N,K,U),me(N,he,U),D=U,K=he}let G=K;s&&t==1&&(G=V+F,me(N,G,D));let[Bt,Ke]=Ei(r,a);if(f.fill!=null||Bt!=0){let Me=Z.fill=new Path2D(
-N),qe=f.fillTo(r,a,f.min,f.max,Bt),he=Y(qe);me(Me,G,he),me(Me,ke,he)}if(!f.spanGaps){let Me=[];Me.push(...Ri(d,m,i,c,X,le,o));let qe=f.width*Ae/2,he=n||t==1?qe:-qe,U=n||t==-1?-qe:qe;Me.forEach(pt=>{pt[0]+=
-he,pt[1]+=U}),Z.gaps=Me=f.gaps(r,a,i,c,Me),Z.clip=yl(Me,$.ori,v,O,k,P)}return Ke!=0&&(Z.band=Ke==2?[Gn(r,a,i,c,N,-1),Gn(r,a,i,c,N,1)]:Gn(r,a,i,c,N,Ke)),Z})}function Ad(e,t,n,o,s,r,a=We){if(e.length>1){
-let i=null;for(let c=0,f=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let d=$t(e[c]-e[i]);d<f&&(f=d,a=$t(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function S0(e){e=e||mr;let t=Ee(e.size,[.6,We,1]),
-n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=ve(s),a=1-t[0],i=Ee(t[1],We),c=Ee(t[2],1),f=Ee(e.disp,mr),d=Ee(e.each,h=>{}),{fill:m,stroke:$}=f;return(h,_,x,v)=>Ho(
-h,_,(O,k,P,S,V,F,le,Y,me,Z,N)=>{let X=O.pxRound,D=n,te=o*Ae,K=i*Ae,ke=c*Ae,G,Bt;S.ori==0?[G,Bt]=r(h,_):[Bt,G]=r(h,_);let Ke=S.dir*(S.ori==0?1:-1),Me=S.ori==0?xl:Ni,qe=S.ori==0?d:(W,He,mt,Uo,go,kn,bo)=>{
-d(W,He,mt,go,Uo,bo,kn)},he=Ee(h.bands,Ti).find(W=>W.series[0]==_),U=he!=null?he.dir:0,pt=O.fillTo(h,_,O.min,O.max,U),Nt=X(le(pt,V,N,me)),Ye,Le,pn,Ut=Z,nt=X(O.width*Ae),vn=!1,Fn=null,on=null,Zn=null,jo=null;
-m!=null&&(nt==0||$!=null)&&(vn=!0,Fn=m.values(h,_,x,v),on=new Map,new Set(Fn).forEach(W=>{W!=null&&on.set(W,new Path2D)}),nt>0&&(Zn=$.values(h,_,x,v),jo=new Map,new Set(Zn).forEach(W=>{W!=null&&jo.set(
-W,new Path2D)})));let{x0:zo,size:Ls}=f;if(zo!=null&&Ls!=null){D=1,k=zo.values(h,_,x,v),zo.unit==2&&(k=k.map(mt=>h.posToVal(Y+mt*Z,S.key,!0)));let W=Ls.values(h,_,x,v);Ls.unit==2?Le=W[0]*Z:Le=F(W[0],S,
-Z,Y)-F(0,S,Z,Y),Ut=Ad(k,P,F,S,Z,Y,Ut),pn=Ut-Le+te}else Ut=Ad(k,P,F,S,Z,Y,Ut),pn=Ut*a+te,Le=Ut-pn;pn<1&&(pn=0),nt>=Le/2&&(nt=0),pn<5&&(X=jd);let $r=pn>0,ho=Ut-pn-($r?nt:0);Le=X(mi(ho,ke,K)),Ye=(D==0?Le/
-2:D==Ke?0:Le)-D*Ke*((D==0?te/2:0)+($r?nt/2:0));let At={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Vo=vn?null:new Path2D,qn=null;if(he!=null)qn=h.data[he.series[1]];else{let{y0:W,y1:He}=f;
-W!=null&&He!=null&&(P=He.values(h,_,x,v),qn=W.values(h,_,x,v))}let $o=G*Le,de=Bt*Le;for(let W=Ke==1?x:v;W>=x&&W<=v;W+=Ke){let He=P[W];if(He==null)continue;if(qn!=null){let Ht=qn[W]??0;if(He-Ht==0)continue;
-Nt=le(Ht,V,N,me)}let mt=S.distr!=2||f!=null?k[W]:W,Uo=F(mt,S,Z,Y),go=le(Ee(He,pt),V,N,me),kn=X(Uo-Ye),bo=X(Wt(go,Nt)),Jt=X(yn(go,Nt)),sn=bo-Jt;if(He!=null){let Ht=He<0?de:$o,mn=He<0?$o:de;vn?(nt>0&&Zn[W]!=
-null&&Me(jo.get(Zn[W]),kn,Jt+tn(nt/2),Le,Wt(0,sn-nt),Ht,mn),Fn[W]!=null&&Me(on.get(Fn[W]),kn,Jt+tn(nt/2),Le,Wt(0,sn-nt),Ht,mn)):Me(Vo,kn,Jt+tn(nt/2),Le,Wt(0,sn-nt),Ht,mn),qe(h,_,W,kn-nt/2,Jt,Le+nt,sn)}}
-return nt>0?At.stroke=vn?jo:Vo:vn||(At._fill=O.width==0?O._fill:O._stroke??O._fill,At.width=0),At.fill=vn?on:Vo,At})}function T0(e,t){let n=Ee(t?.alignGaps,0);return(o,s,r,a)=>Ho(o,s,(i,c,f,d,m,$,h,_,x,v,O)=>{
-[r,a]=gl(f,r,a);let k=i.pxRound,P=G=>k($(G,d,v,_)),S=G=>k(h(G,m,O,x)),V,F,le;d.ori==0?(V=vl,le=Os,F=$p):(V=kl,le=Ms,F=gp);let Y=d.dir*(d.ori==0?1:-1),me=P(c[Y==1?r:a]),Z=me,N=[],X=[];for(let G=Y==1?r:
-a;G>=r&&G<=a;G+=Y)if(f[G]!=null){let Ke=c[G],Me=P(Ke);N.push(Z=Me),X.push(S(f[G]))}let D={stroke:e(N,X,V,le,F,k),fill:null,clip:null,band:null,gaps:null,flags:Ss},te=D.stroke,[K,ke]=Ei(o,s);if(i.fill!=
-null||K!=0){let G=D.fill=new Path2D(te),Bt=i.fillTo(o,s,i.min,i.max,K),Ke=S(Bt);le(G,Z,Ke),le(G,me,Ke)}if(!i.spanGaps){let G=[];G.push(...Ri(c,f,r,a,Y,P,n)),D.gaps=G=i.gaps(o,s,r,a,G),D.clip=yl(G,d.ori,
-_,x,v,O)}return ke!=0&&(D.band=ke==2?[Gn(o,s,r,a,te,-1),Gn(o,s,r,a,te,1)]:Gn(o,s,r,a,te,ke)),D})}function O0(e){return T0(M0,e)}function M0(e,t,n,o,s,r){let a=e.length;if(a<2)return null;let i=new Path2D;
-if(n(i,e[0],t[0]),a==2)o(i,e[1],t[1]);else{let c=Array(a),f=Array(a-1),d=Array(a-1),m=Array(a-1);for(let $=0;$<a-1;$++)d[$]=t[$+1]-t[$],m[$]=e[$+1]-e[$],f[$]=d[$]/m[$];c[0]=f[0];for(let $=1;$<a-1;$++)
-f[$]===0||f[$-1]===0||f[$-1]>0!=f[$]>0?c[$]=0:(c[$]=3*(m[$-1]+m[$])/((2*m[$]+m[$-1])/f[$-1]+(m[$]+2*m[$-1])/f[$]),isFinite(c[$])||(c[$]=0));c[a-1]=f[a-2];for(let $=0;$<a-1;$++)s(i,e[$]+m[$]/3,t[$]+c[$]*
-m[$]/3,e[$+1]-m[$]/3,t[$+1]-c[$+1]*m[$]/3,e[$+1],t[$+1])}return i}var bi=new Set;function Ld(){for(let e of bi)e.syncRect(!0)}Ts&&(Wo(ib,ys,Ld),Wo(cb,ys,Ld,!0),Wo(ml,ys,()=>{Tt.pxRatio=Ae}));var C0=wp(),
-P0=bp();function Fd(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((r,a)=>_i(r,a,t,n))}function E0(e,t){return e.map((n,o)=>o==0?{}:dt({},t,n))}function _i(e,t,n,o){return dt(
-{},t==0?n:o,e)}function yp(e,t,n){return t==null?ks:[t,n]}var R0=yp;function N0(e,t,n){return t==null?ks:hl(t,n,xi,!0)}function vp(e,t,n,o){return t==null?ks:bl(t,n,e.scales[o].log,!1)}var A0=vp;function kp(e,t,n,o){
-return t==null?ks:ki(t,n,e.scales[o].log,!1)}var L0=kp;function F0(e,t,n,o,s){let r=Wt(md(e),md(t)),a=t-e,i=wn(s/o*a,n);do{let c=n[i],f=o*c/a;if(f>=s&&r+(c<5?mo.get(c):0)<=17)return[c,f]}while(++i<n.length);
-return[0,0]}function qd(e){let t,n;return e=e.replace(/(\d+)px/,(o,s)=>(t=ht((n=+s)*Ae))+"px"),[e,t,n]}function q0(e){e.show&&[e.font,e.labelFont].forEach(t=>{let n=Be(t[2]*Ae,1);t[0]=t[0].replace(/[0-9.]+px/,
-n+"px"),t[1]=n})}function Tt(e,t,n){let o={mode:Ee(e.mode,1)},s=o.mode;function r(u,p,g,b){let w=p.valToPct(u);return b+g*(p.dir==-1?1-w:w)}function a(u,p,g,b){let w=p.valToPct(u);return b+g*(p.dir==-1?
-w:1-w)}function i(u,p,g,b){return p.ori==0?r(u,p,g,b):a(u,p,g,b)}o.valToPosH=r,o.valToPosV=a;let c=!1;o.status=0;let f=o.root=fn(zg);if(e.id!=null&&(f.id=e.id),en(f,e.class),e.title){let u=fn(Jg,f);u.
-textContent=e.title}let d=_n("canvas"),m=o.ctx=d.getContext("2d"),$=fn(Gg,f);Wo("click",$,u=>{u.target===_&&(ze!=os||Ze!=ss)&&Mt.click(o,u)},!0);let h=o.under=fn(Qg,$);$.appendChild(d);let _=o.over=fn(
-Kg,$);e=xs(e);let x=+Ee(e.pxAlign,1),v=Nd(x);(e.plugins||[]).forEach(u=>{u.opts&&(e=u.opts(o,e)||e)});let O=e.ms||.001,k=o.series=s==1?Fd(e.series||[],Td,Ed,!1):E0(e.series||[null],Pd),P=o.axes=Fd(e.axes||
-[],Sd,Md,!0),S=o.scales={},V=o.bands=e.bands||[];V.forEach(u=>{u.fill=ve(u.fill||null),u.dir=Ee(u.dir,-1)});let F=s==2?k[1].facets[0].scale:k[0].scale,le={axes:ih,series:oh},Y=(e.drawOrder||["axes","s\
-eries"]).map(u=>le[u]);function me(u){let p=u.distr==3?g=>Jn(g>0?g:u.clamp(o,g,u.min,u.max,u.key)):u.distr==4?g=>li(g,u.asinh):u.distr==100?g=>u.fwd(g):g=>g;return g=>{let b=p(g),{_min:w,_max:y}=u,T=y-
-w;return(b-w)/T}}function Z(u){let p=S[u];if(p==null){let g=(e.scales||mr)[u]||mr;if(g.from!=null){Z(g.from);let b=dt({},S[g.from],g,{key:u});b.valToPct=me(b),S[u]=b}else{p=S[u]=dt({},u==F?fp:_0,g),p.
-key=u;let b=p.time,w=p.range,y=po(w);if((u!=F||s==2&&!b)&&(y&&(w[0]==null||w[1]==null)&&(w={min:w[0]==null?fd:{mode:1,hard:w[0],soft:w[0]},max:w[1]==null?fd:{mode:1,hard:w[1],soft:w[1]}},y=!1),!y&&wl(
-w))){let T=w;w=(C,R,q)=>R==null?ks:hl(R,q,T)}p.range=ve(w||(b?R0:u==F?p.distr==3?A0:p.distr==4?L0:yp:p.distr==3?vp:p.distr==4?kp:N0)),p.auto=ve(y?!1:p.auto),p.clamp=ve(p.clamp||b0),p._min=p._max=null,
-p.valToPct=me(p)}}}Z("x"),Z("y"),s==1&&k.forEach(u=>{Z(u.scale)}),P.forEach(u=>{Z(u.scale)});for(let u in e.scales)Z(u);let N=S[F],X=N.distr,D,te;N.ori==0?(en(f,Vg),D=r,te=a):(en(f,Ug),D=a,te=r);let K={};
-for(let u in S){let p=S[u];(p.min!=null||p.max!=null)&&(K[u]={min:p.min,max:p.max},p.min=p.max=null)}let ke=e.tzDate||(u=>new Date(ht(u/O))),G=e.fmtDate||Oi,Bt=O==1?Vb(ke):Gb(ke),Ke=vd(ke,yd(O==1?zb:Jb,
-G)),Me=xd(ke,kd(Kb,G)),qe=[],he=o.legend=dt({},Xb,e.legend),U=o.cursor=dt({},r0,{drag:{y:s==2}},e.cursor),pt=he.show,Nt=U.show,Ye=he.markers;he.idxs=qe,Ye.width=ve(Ye.width),Ye.dash=ve(Ye.dash),Ye.stroke=
-ve(Ye.stroke),Ye.fill=ve(Ye.fill);let Le,pn,Ut,nt=[],vn=[],Fn,on=!1,Zn={};if(he.live){let u=k[1]?k[1].values:null;on=u!=null,Fn=on?u(o,1,0):{_:0};for(let p in Fn)Zn[p]=yi}if(pt)if(Le=_n("table",nb,f),
-Ut=_n("tbody",null,Le),he.mount(o,Le),on){pn=_n("thead",null,Le,Ut);let u=_n("tr",null,pn);_n("th",null,u);for(var jo in Fn)_n("th",Zf,u).textContent=jo}else en(Le,sb),he.live&&en(Le,ob);let zo={show:!0},
-Ls={show:!1};function $r(u,p){if(p==0&&(on||!he.live||s==2))return ks;let g=[],b=_n("tr",rb,Ut,Ut.childNodes[p]);en(b,u.class),u.show||en(b,Io);let w=_n("th",null,b);if(Ye.show){let C=fn(lb,w);if(p>0){
-let R=Ye.width(o,p);R&&(C.style.border=R+"px "+Ye.dash(o,p)+" "+Ye.stroke(o,p)),C.style.background=Ye.fill(o,p)}}let y=fn(Zf,w);u.label instanceof HTMLElement?y.appendChild(u.label):y.textContent=u.label,
-p>0&&(Ye.show||(y.style.color=u.width>0?Ye.stroke(o,p):Ye.fill(o,p)),At("click",w,C=>{if(U._lock)return;wo(C);let R=k.indexOf(u);if((C.ctrlKey||C.metaKey)!=he.isolate){let q=k.some((I,z)=>z>0&&z!=R&&I.
-show);k.forEach((I,z)=>{z>0&&Sn(z,q?z==R?zo:Ls:zo,!0,ft.setSeries)})}else Sn(R,{show:!u.show},!0,ft.setSeries)},!1),Go&&At(nd,w,C=>{U._lock||(wo(C),Sn(k.indexOf(u),ls,!0,ft.setSeries))},!1));for(var T in Fn){
-let C=_n("td",ab,b);C.textContent="--",g.push(C)}return[b,g]}let ho=new Map;function At(u,p,g,b=!0){let w=ho.get(p)||{},y=U.bind[u](o,p,g,b);y&&(Wo(u,p,w[u]=y),ho.set(p,w))}function Vo(u,p,g){let b=ho.
-get(p)||{};for(let w in b)(u==null||w==u)&&(pi(w,p,b[w]),delete b[w]);u==null&&ho.delete(p)}let qn=0,$o=0,de=0,W=0,He=0,mt=0,Uo=He,go=mt,kn=de,bo=W,Jt=0,sn=0,Ht=0,mn=0;o.bbox={};let Ll=!1,gr=!1,Jo=!1,
-_o=!1,br=!1,rn=!1;function Fl(u,p,g){(g||u!=o.width||p!=o.height)&&Gi(u,p),Xo(!1),Jo=!0,gr=!0,es()}function Gi(u,p){o.width=qn=de=u,o.height=$o=W=p,He=mt=0,Km(),Ym();let g=o.bbox;Jt=g.left=qo(He*Ae,.5),
-sn=g.top=qo(mt*Ae,.5),Ht=g.width=qo(de*Ae,.5),mn=g.height=qo(W*Ae,.5)}let Jm=3;function Gm(){let u=!1,p=0;for(;!u;){p++;let g=lh(p),b=ah(p);u=p==Jm||g&&b,u||(Gi(o.width,o.height),gr=!0)}}function Qm({
-width:u,height:p}){Fl(u,p)}o.setSize=Qm;function Km(){let u=!1,p=!1,g=!1,b=!1;P.forEach((w,y)=>{if(w.show&&w._show){let{side:T,_size:C}=w,R=T%2,q=w.label!=null?w.labelSize:0,I=C+q;I>0&&(R?(de-=I,T==3?
-(He+=I,b=!0):g=!0):(W-=I,T==0?(mt+=I,u=!0):p=!0))}}),yo[0]=u,yo[1]=g,yo[2]=p,yo[3]=b,de-=Xn[1]+Xn[3],He+=Xn[3],W-=Xn[2]+Xn[0],mt+=Xn[0]}function Ym(){let u=He+de,p=mt+W,g=He,b=mt;function w(y,T){switch(y){case 1:
-return u+=T,u-T;case 2:return p+=T,p-T;case 3:return g-=T,g+T;case 0:return b-=T,b+T}}P.forEach((y,T)=>{if(y.show&&y._show){let C=y.side;y._pos=w(C,y._size),y.label!=null&&(y._lpos=w(C,y.labelSize))}})}
-if(U.dataIdx==null){let u=U.hover,p=u.skip=new Set(u.skip??[]);p.add(void 0);let g=u.prox=ve(u.prox),b=u.bias??=0;U.dataIdx=(w,y,T,C)=>{if(y==0)return T;let R=T,q=g(w,y,T,C)??We,I=q>=0&&q<We,z=N.ori==
-0?de:W,se=U.left,Re=t[0],Ce=t[y];if(p.has(Ce[T])){R=null;let be=null,ee=null,J;if(b==0||b==-1)for(J=T;be==null&&J-- >0;)p.has(Ce[J])||(be=J);if(b==0||b==1)for(J=T;ee==null&&J++<Ce.length;)p.has(Ce[J])||
-(ee=J);if(be!=null||ee!=null)if(I){let Ue=be==null?-1/0:D(Re[be],N,z,0),it=ee==null?1/0:D(Re[ee],N,z,0),vt=se-Ue,De=it-se;vt<=De?vt<=q&&(R=be):De<=q&&(R=ee)}else R=ee==null?be:be==null?ee:T-be<=ee-T?be:
-ee}else I&&$t(se-D(Re[T],N,z,0))>q&&(R=null);return R}}let wo=u=>{U.event=u};U.idxs=qe,U._lock=!1;let Ct=U.points;Ct.show=ve(Ct.show),Ct.size=ve(Ct.size),Ct.stroke=ve(Ct.stroke),Ct.width=ve(Ct.width),
-Ct.fill=ve(Ct.fill);let xn=o.focus=dt({},e.focus||{alpha:.3},U.focus),Go=xn.prox>=0,Qo=Go&&Ct.one,ln=[],Ko=[],Yo=[];function Qi(u,p){let g=Ct.show(o,p);if(g instanceof HTMLElement)return en(g,tb),en(g,
-u.class),An(g,-10,-10,de,W),_.insertBefore(g,ln[p]),g}function Ki(u,p){if(s==1||p>0){let g=s==1&&S[u.scale].time,b=u.value;u.value=g?gd(b)?xd(ke,kd(b,G)):b||Me:b||h0,u.label=u.label||(g?a0:l0)}if(Qo||
-p>0){u.width=u.width==null?1:u.width,u.paths=u.paths||C0||_b,u.fillTo=ve(u.fillTo||w0),u.pxAlign=+Ee(u.pxAlign,x),u.pxRound=Nd(u.pxAlign),u.stroke=ve(u.stroke||null),u.fill=ve(u.fill||null),u._stroke=
-u._fill=u._paths=u._focus=null;let g=$0(Wt(1,u.width),1),b=u.points=dt({},{size:g,width:Wt(1,g*.2),stroke:u.stroke,space:g*2,paths:P0,_stroke:null,_fill:null},u.points);b.show=ve(b.show),b.filter=ve(b.
-filter),b.fill=ve(b.fill),b.stroke=ve(b.stroke),b.paths=ve(b.paths),b.pxAlign=u.pxAlign}if(pt){let g=$r(u,p);nt.splice(p,0,g[0]),vn.splice(p,0,g[1]),he.values.push(null)}if(Nt){qe.splice(p,0,null);let g=null;
-Qo?p==0&&(g=Qi(u,p)):p>0&&(g=Qi(u,p)),ln.splice(p,0,g),Ko.splice(p,0,0),Yo.splice(p,0,0)}yt("addSeries",p)}function Zm(u,p){p=p??k.length,u=s==1?_i(u,p,Td,Ed):_i(u,p,{},Pd),k.splice(p,0,u),Ki(k[p],p)}
-o.addSeries=Zm;function Xm(u){if(k.splice(u,1),pt){he.values.splice(u,1),vn.splice(u,1);let p=nt.splice(u,1)[0];Vo(null,p.firstChild),p.remove()}Nt&&(qe.splice(u,1),ln.splice(u,1)[0].remove(),Ko.splice(
-u,1),Yo.splice(u,1)),yt("delSeries",u)}o.delSeries=Xm;let yo=[!1,!1,!1,!1];function eh(u,p){if(u._show=u.show,u.show){let g=u.side%2,b=S[u.scale];b==null&&(u.scale=g?k[1].scale:F,b=S[u.scale]);let w=b.
-time;u.size=ve(u.size),u.space=ve(u.space),u.rotate=ve(u.rotate),po(u.incrs)&&u.incrs.forEach(T=>{!mo.has(T)&&mo.set(T,Ud(T))}),u.incrs=ve(u.incrs||(b.distr==2?Bb:w?O==1?jb:Ub:Do)),u.splits=ve(u.splits||
-(w&&b.distr==1?Bt:b.distr==3?hi:b.distr==4?u0:c0)),u.stroke=ve(u.stroke),u.grid.stroke=ve(u.grid.stroke),u.ticks.stroke=ve(u.ticks.stroke),u.border.stroke=ve(u.border.stroke);let y=u.values;u.values=po(
-y)&&!po(y[0])?ve(y):w?po(y)?vd(ke,yd(y,G)):gd(y)?Qb(ke,y):y||Ke:y||i0,u.filter=ve(u.filter||(b.distr>=3&&b.log==10?p0:b.distr==3&&b.log==2?m0:zd)),u.font=qd(u.font),u.labelFont=qd(u.labelFont),u._size=
-u.size(o,null,p,0),u._space=u._rotate=u._incrs=u._found=u._splits=u._values=null,u._size>0&&(yo[p]=!0,u._el=fn(Yg,$))}}function Fs(u,p,g,b){let[w,y,T,C]=g,R=p%2,q=0;return R==0&&(C||y)&&(q=p==0&&!w||p==
-2&&!T?ht(Sd.size/3):0),R==1&&(w||T)&&(q=p==1&&!y||p==3&&!C?ht(Md.size/2):0),q}let Yi=o.padding=(e.padding||[Fs,Fs,Fs,Fs]).map(u=>ve(Ee(u,Fs))),Xn=o._padding=Yi.map((u,p)=>u(o,p,yo,0)),Ot,gt=null,bt=null,
-_r=s==1?k[0].idxs:null,hn=null,qs=!1;function Zi(u,p){if(t=u??[],o.data=o._data=t,s==2){Ot=0;for(let g=1;g<k.length;g++)Ot+=t[g][0].length}else{t.length==0&&(o.data=o._data=t=[[]]),hn=t[0],Ot=hn.length;
-let g=t;if(X==2){g=t.slice();let b=g[0]=Array(Ot);for(let w=0;w<Ot;w++)b[w]=w}o._data=t=g}if(Xo(!0),yt("setData"),X==2&&(Jo=!0),p!==!1){let g=N;g.auto(o,qs)?ql():to(F,g.min,g.max),_o=_o||U.left>=0,rn=
-!0,es()}}o.setData=Zi;function ql(){qs=!0;let u,p;s==1&&(Ot>0?(gt=_r[0]=0,bt=_r[1]=Ot-1,u=t[0][gt],p=t[0][bt],X==2?(u=gt,p=bt):u==p&&(X==3?[u,p]=bl(u,u,N.log,!1):X==4?[u,p]=ki(u,u,N.log,!1):N.time?p=u+
-ht(86400/O):[u,p]=hl(u,p,xi,!0))):(gt=_r[0]=u=null,bt=_r[1]=p=null)),to(F,u,p)}let wr,Zo,Dl,Il,Wl,Bl,Hl,jl,zl,jt;function Xi(u,p,g,b,w,y){u??=ed,g??=Ti,b??="butt",w??=ed,y??="round",u!=wr&&(m.strokeStyle=
-wr=u),w!=Zo&&(m.fillStyle=Zo=w),p!=Dl&&(m.lineWidth=Dl=p),y!=Wl&&(m.lineJoin=Wl=y),b!=Bl&&(m.lineCap=Bl=b),g!=Il&&m.setLineDash(Il=g)}function ec(u,p,g,b){p!=Zo&&(m.fillStyle=Zo=p),u!=Hl&&(m.font=Hl=u),
-g!=jl&&(m.textAlign=jl=g),b!=zl&&(m.textBaseline=zl=b)}function Vl(u,p,g,b,w=0){if(b.length>0&&u.auto(o,qs)&&(p==null||p.min==null)){let y=Ee(gt,0),T=Ee(bt,b.length-1),C=g.min==null?pb(b,y,T,w,u.distr==
-3):[g.min,g.max];u.min=yn(u.min,g.min=C[0]),u.max=Wt(u.max,g.max=C[1])}}let tc={min:null,max:null};function th(){for(let b in S){let w=S[b];K[b]==null&&(w.min==null||K[F]!=null&&w.auto(o,qs))&&(K[b]=tc)}
-for(let b in S){let w=S[b];K[b]==null&&w.from!=null&&K[w.from]!=null&&(K[b]=tc)}K[F]!=null&&Xo(!0);let u={};for(let b in K){let w=K[b];if(w!=null){let y=u[b]=xs(S[b],vb);if(w.min!=null)dt(y,w);else if(b!=
-F||s==2)if(Ot==0&&y.from==null){let T=y.range(o,null,null,b);y.min=T[0],y.max=T[1]}else y.min=We,y.max=-We}}if(Ot>0){k.forEach((b,w)=>{if(s==1){let y=b.scale,T=K[y];if(T==null)return;let C=u[y];if(w==
-0){let R=C.range(o,C.min,C.max,y);C.min=R[0],C.max=R[1],gt=wn(C.min,t[0]),bt=wn(C.max,t[0]),bt-gt>1&&(t[0][gt]<C.min&&gt++,t[0][bt]>C.max&&bt--),b.min=hn[gt],b.max=hn[bt]}else b.show&&b.auto&&Vl(C,T,b,
-t[w],b.sorted);b.idxs[0]=gt,b.idxs[1]=bt}else if(w>0&&b.show&&b.auto){let[y,T]=b.facets,C=y.scale,R=T.scale,[q,I]=t[w],z=u[C],se=u[R];z!=null&&Vl(z,K[C],y,q,y.sorted),se!=null&&Vl(se,K[R],T,I,T.sorted),
-b.min=T.min,b.max=T.max}});for(let b in u){let w=u[b],y=K[b];if(w.from==null&&(y==null||y.min==null)){let T=w.range(o,w.min==We?null:w.min,w.max==-We?null:w.max,b);w.min=T[0],w.max=T[1]}}}for(let b in u){
-let w=u[b];if(w.from!=null){let y=u[w.from];if(y.min==null)w.min=w.max=null;else{let T=w.range(o,y.min,y.max,b);w.min=T[0],w.max=T[1]}}}let p={},g=!1;for(let b in u){let w=u[b],y=S[b];if(y.min!=w.min||
-y.max!=w.max){y.min=w.min,y.max=w.max;let T=y.distr;y._min=T==3?Jn(y.min):T==4?li(y.min,y.asinh):T==100?y.fwd(y.min):y.min,y._max=T==3?Jn(y.max):T==4?li(y.max,y.asinh):T==100?y.fwd(y.max):y.max,p[b]=g=
-!0}}if(g){k.forEach((b,w)=>{s==2?w>0&&p.y&&(b._paths=null):p[b.scale]&&(b._paths=null)});for(let b in p)Jo=!0,yt("setScale",b);Nt&&U.left>=0&&(_o=rn=!0)}for(let b in K)K[b]=null}function nh(u){let p=mi(
-gt-1,0,Ot-1),g=mi(bt+1,0,Ot-1);for(;u[p]==null&&p>0;)p--;for(;u[g]==null&&g<Ot-1;)g++;return[p,g]}function oh(){if(Ot>0){let u=k.some(p=>p._focus)&&jt!=xn.alpha;u&&(m.globalAlpha=jt=xn.alpha),k.forEach(
-(p,g)=>{if(g>0&&p.show&&(nc(g,!1),nc(g,!0),p._paths==null)){let b=jt;jt!=p.alpha&&(m.globalAlpha=jt=p.alpha);let w=s==2?[0,t[g][0].length-1]:nh(t[g]);p._paths=p.paths(o,g,w[0],w[1]),jt!=b&&(m.globalAlpha=
-jt=b)}}),k.forEach((p,g)=>{if(g>0&&p.show){let b=jt;jt!=p.alpha&&(m.globalAlpha=jt=p.alpha),p._paths!=null&&oc(g,!1);{let w=p._paths!=null?p._paths.gaps:null,y=p.points.show(o,g,gt,bt,w),T=p.points.filter(
-o,g,y,w);(y||T)&&(p.points._paths=p.points.paths(o,g,gt,bt,T),oc(g,!0))}jt!=b&&(m.globalAlpha=jt=b),yt("drawSeries",g)}}),u&&(m.globalAlpha=jt=1)}}function nc(u,p){let g=p?k[u].points:k[u];g._stroke=g.
-stroke(o,u),g._fill=g.fill(o,u)}function oc(u,p){let g=p?k[u].points:k[u],{stroke:b,fill:w,clip:y,flags:T,_stroke:C=g._stroke,_fill:R=g._fill,_width:q=g.width}=g._paths;q=Be(q*Ae,3);let I=null,z=q%2/2;
-p&&R==null&&(R=q>0?"#fff":C);let se=g.pxAlign==1&&z>0;if(se&&m.translate(z,z),!p){let Re=Jt-q/2,Ce=sn-q/2,be=Ht+q,ee=mn+q;I=new Path2D,I.rect(Re,Ce,be,ee)}p?Ul(C,q,g.dash,g.cap,R,b,w,T,y):sh(u,C,q,g.dash,
-g.cap,R,b,w,T,I,y),se&&m.translate(-z,-z)}function sh(u,p,g,b,w,y,T,C,R,q,I){let z=!1;R!=0&&V.forEach((se,Re)=>{if(se.series[0]==u){let Ce=k[se.series[1]],be=t[se.series[1]],ee=(Ce._paths||mr).band;po(
-ee)&&(ee=se.dir==1?ee[0]:ee[1]);let J,Ue=null;Ce.show&&ee&&hb(be,gt,bt)?(Ue=se.fill(o,Re)||y,J=Ce._paths.clip):ee=null,Ul(p,g,b,w,Ue,T,C,R,q,I,J,ee),z=!0}}),z||Ul(p,g,b,w,y,T,C,R,q,I)}let sc=Ss|gi;function Ul(u,p,g,b,w,y,T,C,R,q,I,z){
-Xi(u,p,g,b,w),(R||q||z)&&(m.save(),R&&m.clip(R),q&&m.clip(q)),z?(C&sc)==sc?(m.clip(z),I&&m.clip(I),vr(w,T),yr(u,y,p)):C&gi?(vr(w,T),m.clip(z),yr(u,y,p)):C&Ss&&(m.save(),m.clip(z),I&&m.clip(I),vr(w,T),
-m.restore(),yr(u,y,p)):(vr(w,T),yr(u,y,p)),(R||q||z)&&m.restore()}function yr(u,p,g){g>0&&(p instanceof Map?p.forEach((b,w)=>{m.strokeStyle=wr=w,m.stroke(b)}):p!=null&&u&&m.stroke(p))}function vr(u,p){
-p instanceof Map?p.forEach((g,b)=>{m.fillStyle=Zo=b,m.fill(g)}):p!=null&&u&&m.fill(p)}function rh(u,p,g,b){let w=P[u],y;if(b<=0)y=[0,0];else{let T=w._space=w.space(o,u,p,g,b),C=w._incrs=w.incrs(o,u,p,
-g,b,T);y=F0(p,g,C,b,T)}return w._found=y}function Jl(u,p,g,b,w,y,T,C,R,q){let I=T%2/2;x==1&&m.translate(I,I),Xi(C,T,R,q,C),m.beginPath();let z,se,Re,Ce,be=w+(b==0||b==3?-y:y);g==0?(se=w,Ce=be):(z=w,Re=
-be);for(let ee=0;ee<u.length;ee++)p[ee]!=null&&(g==0?z=Re=u[ee]:se=Ce=u[ee],m.moveTo(z,se),m.lineTo(Re,Ce));m.stroke(),x==1&&m.translate(-I,-I)}function lh(u){let p=!0;return P.forEach((g,b)=>{if(!g.show)
-return;let w=S[g.scale];if(w.min==null){g._show&&(p=!1,g._show=!1,Xo(!1));return}else g._show||(p=!1,g._show=!0,Xo(!1));let y=g.side,T=y%2,{min:C,max:R}=w,[q,I]=rh(b,C,R,T==0?de:W);if(I==0)return;let z=w.
-distr==2,se=g._splits=g.splits(o,b,C,R,q,I,z),Re=w.distr==2?se.map(J=>hn[J]):se,Ce=w.distr==2?hn[se[1]]-hn[se[0]]:q,be=g._values=g.values(o,g.filter(o,Re,b,I,Ce),b,I,Ce);g._rotate=y==2?g.rotate(o,be,b,
-I):0;let ee=g._size;g._size=dn(g.size(o,be,b,u)),ee!=null&&g._size!=ee&&(p=!1)}),p}function ah(u){let p=!0;return Yi.forEach((g,b)=>{let w=g(o,b,yo,u);w!=Xn[b]&&(p=!1),Xn[b]=w}),p}function ih(){for(let u=0;u<
-P.length;u++){let p=P[u];if(!p.show||!p._show)continue;let g=p.side,b=g%2,w,y,T=p.stroke(o,u),C=g==0||g==3?-1:1,[R,q]=p._found;if(p.label!=null){let Ft=p.labelGap*C,Kt=ht((p._lpos+Ft)*Ae);ec(p.labelFont[0],
-T,"center",g==2?"top":Xf),m.save(),b==1?(w=y=0,m.translate(Kt,ht(sn+mn/2)),m.rotate((g==3?-pl:pl)/2)):(w=ht(Jt+Ht/2),y=Kt);let xo=Hd(p.label)?p.label(o,u,R,q):p.label;m.fillText(xo,w,y),m.restore()}if(q==
-0)continue;let I=S[p.scale],z=b==0?Ht:mn,se=b==0?Jt:sn,Re=p._splits,Ce=I.distr==2?Re.map(Ft=>hn[Ft]):Re,be=I.distr==2?hn[Re[1]]-hn[Re[0]]:R,ee=p.ticks,J=p.border,Ue=ee.show?ee.size:0,it=ht(Ue*Ae),vt=ht(
-(p.alignTo==2?p._size-Ue-p.gap:p.gap)*Ae),De=p._rotate*-pl/180,ct=v(p._pos*Ae),Gt=(it+vt)*C,Lt=ct+Gt;y=b==0?Lt:0,w=b==1?Lt:0;let an=p.font[0],$n=p.align==1?_s:p.align==2?oi:De>0?_s:De<0?oi:b==0?"cente\
-r":g==3?oi:_s,On=De||b==1?"middle":g==2?"top":Xf;ec(an,T,$n,On);let Qt=p.font[1]*p.lineGap,cn=Re.map(Ft=>v(i(Ft,I,z,se))),gn=p._values;for(let Ft=0;Ft<gn.length;Ft++){let Kt=gn[Ft];if(Kt!=null){b==0?w=
-cn[Ft]:y=cn[Ft],Kt=""+Kt;let xo=Kt.indexOf(`
-`)==-1?[Kt]:Kt.split(/\n/gm);for(let qt=0;qt<xo.length;qt++){let kc=xo[qt];De?(m.save(),m.translate(w,y+qt*Qt),m.rotate(De),m.fillText(kc,0,0),m.restore()):m.fillText(kc,w,y+qt*Qt)}}}ee.show&&Jl(cn,ee.
-filter(o,Ce,u,q,be),b,g,ct,it,Be(ee.width*Ae,3),ee.stroke(o,u),ee.dash,ee.cap);let Mn=p.grid;Mn.show&&Jl(cn,Mn.filter(o,Ce,u,q,be),b,b==0?2:1,b==0?sn:Jt,b==0?mn:Ht,Be(Mn.width*Ae,3),Mn.stroke(o,u),Mn.
-dash,Mn.cap),J.show&&Jl([ct],[1],b==0?1:0,b==0?1:2,b==1?sn:Jt,b==1?mn:Ht,Be(J.width*Ae,3),J.stroke(o,u),J.dash,J.cap)}yt("drawAxes")}function Xo(u){k.forEach((p,g)=>{g>0&&(p._paths=null,u&&(s==1?(p.min=
-null,p.max=null):p.facets.forEach(b=>{b.min=null,b.max=null})))})}let kr=!1,Gl=!1,Ds=[];function ch(){Gl=!1;for(let u=0;u<Ds.length;u++)yt(...Ds[u]);Ds.length=0}function es(){kr||(Cb(rc),kr=!0)}function uh(u,p=!1){
-kr=!0,Gl=p,u(o),rc(),p&&Ds.length>0&&queueMicrotask(ch)}o.batch=uh;function rc(){if(Ll&&(th(),Ll=!1),Jo&&(Gm(),Jo=!1),gr){if(Qe(h,_s,He),Qe(h,"top",mt),Qe(h,ur,de),Qe(h,fr,W),Qe(_,_s,He),Qe(_,"top",mt),
-Qe(_,ur,de),Qe(_,fr,W),Qe($,ur,qn),Qe($,fr,$o),d.width=ht(qn*Ae),d.height=ht($o*Ae),P.forEach(({_el:u,_show:p,_size:g,_pos:b,side:w})=>{if(u!=null)if(p){let y=w===3||w===0?g:0,T=w%2==1;Qe(u,T?"left":"\
-top",b-y),Qe(u,T?"width":"height",g),Qe(u,T?"top":"left",T?mt:He),Qe(u,T?"height":"width",T?W:de),di(u,Io)}else en(u,Io)}),wr=Zo=Dl=Wl=Bl=Hl=jl=zl=Il=null,jt=1,Bs(!0),He!=Uo||mt!=go||de!=kn||W!=bo){Xo(
-!1);let u=de/kn,p=W/bo;if(Nt&&!_o&&U.left>=0){U.left*=u,U.top*=p,ts&&An(ts,ht(U.left),0,de,W),ns&&An(ns,0,ht(U.top),de,W);for(let g=0;g<ln.length;g++){let b=ln[g];b!=null&&(Ko[g]*=u,Yo[g]*=p,An(b,dn(Ko[g]),
-dn(Yo[g]),de,W))}}if(Ve.show&&!br&&Ve.left>=0&&Ve.width>0){Ve.left*=u,Ve.width*=u,Ve.top*=p,Ve.height*=p;for(let g in ea)Qe(rs,g,Ve[g])}Uo=He,go=mt,kn=de,bo=W}yt("setSize"),gr=!1}qn>0&&$o>0&&(m.clearRect(
-0,0,d.width,d.height),yt("drawClear"),Y.forEach(u=>u()),yt("draw")),Ve.show&&br&&(xr(Ve),br=!1),Nt&&_o&&(ko(null,!0,!1),_o=!1),he.show&&he.live&&rn&&(Zl(),rn=!1),c||(c=!0,o.status=1,yt("ready")),qs=!1,
-kr=!1}o.redraw=(u,p)=>{Jo=p||!1,u!==!1?to(F,N.min,N.max):es()};function Ql(u,p){let g=S[u];if(g.from==null){if(Ot==0){let b=g.range(o,p.min,p.max,u);p.min=b[0],p.max=b[1]}if(p.min>p.max){let b=p.min;p.
-min=p.max,p.max=b}if(Ot>1&&p.min!=null&&p.max!=null&&p.max-p.min<1e-16)return;u==F&&g.distr==2&&Ot>0&&(p.min=wn(p.min,t[0]),p.max=wn(p.max,t[0]),p.min==p.max&&p.max++),K[u]=p,Ll=!0,es()}}o.setScale=Ql;
-let Kl,Yl,ts,ns,lc,ac,os,ss,ic,cc,ze,Ze,eo=!1,Mt=U.drag,_t=Mt.x,wt=Mt.y;Nt&&(U.x&&(Kl=fn(Xg,_)),U.y&&(Yl=fn(eb,_)),N.ori==0?(ts=Kl,ns=Yl):(ts=Yl,ns=Kl),ze=U.left,Ze=U.top);let Ve=o.select=dt({show:!0,
-over:!0,left:0,width:0,top:0,height:0},e.select),rs=Ve.show?fn(Zg,Ve.over?_:h):null;function xr(u,p){if(Ve.show){for(let g in u)Ve[g]=u[g],g in ea&&Qe(rs,g,u[g]);p!==!1&&yt("setSelect")}}o.setSelect=xr;
-function fh(u){if(k[u].show)pt&&di(nt[u],Io);else if(pt&&en(nt[u],Io),Nt){let g=Qo?ln[0]:ln[u];g!=null&&An(g,-10,-10,de,W)}}function to(u,p,g){Ql(u,{min:p,max:g})}function Sn(u,p,g,b){p.focus!=null&&$h(
-u),p.show!=null&&k.forEach((w,y)=>{y>0&&(u==y||u==null)&&(w.show=p.show,fh(y),s==2?(to(w.facets[0].scale,null,null),to(w.facets[1].scale,null,null)):to(w.scale,null,null),es())}),g!==!1&&yt("setSeries",
-u,p),b&&Hs("setSeries",o,u,p)}o.setSeries=Sn;function dh(u,p){dt(V[u],p)}function ph(u,p){u.fill=ve(u.fill||null),u.dir=Ee(u.dir,-1),p=p??V.length,V.splice(p,0,u)}function mh(u){u==null?V.length=0:V.splice(
-u,1)}o.addBand=ph,o.setBand=dh,o.delBand=mh;function hh(u,p){k[u].alpha=p,Nt&&ln[u]!=null&&(ln[u].style.opacity=p),pt&&nt[u]&&(nt[u].style.opacity=p)}let Dn,no,vo,ls={focus:!0};function $h(u){if(u!=vo){
-let p=u==null,g=xn.alpha!=1;k.forEach((b,w)=>{if(s==1||w>0){let y=p||w==0||w==u;b._focus=p?null:y,g&&hh(w,y?1:xn.alpha)}}),vo=u,g&&es()}}pt&&Go&&At(od,Le,u=>{U._lock||(wo(u),vo!=null&&Sn(null,ls,!0,ft.
-setSeries))});function Tn(u,p,g){let b=S[p];g&&(u=u/Ae-(b.ori==1?mt:He));let w=de;b.ori==1&&(w=W,u=w-u),b.dir==-1&&(u=w-u);let y=b._min,T=b._max,C=u/w,R=y+(T-y)*C,q=b.distr;return q==3?vs(10,R):q==4?gb(
-R,b.asinh):q==100?b.bwd(R):R}function gh(u,p){let g=Tn(u,F,p);return wn(g,t[0],gt,bt)}o.valToIdx=u=>wn(u,t[0]),o.posToIdx=gh,o.posToVal=Tn,o.valToPos=(u,p,g)=>S[p].ori==0?r(u,S[p],g?Ht:de,g?Jt:0):a(u,
-S[p],g?mn:W,g?sn:0),o.setCursor=(u,p,g)=>{ze=u.left,Ze=u.top,ko(null,p,g)};function uc(u,p){Qe(rs,_s,Ve.left=u),Qe(rs,ur,Ve.width=p)}function fc(u,p){Qe(rs,"top",Ve.top=u),Qe(rs,fr,Ve.height=p)}let Is=N.
-ori==0?uc:fc,Ws=N.ori==1?uc:fc;function bh(){if(pt&&he.live)for(let u=s==2?1:0;u<k.length;u++){if(u==0&&on)continue;let p=he.values[u],g=0;for(let b in p)vn[u][g++].firstChild.nodeValue=p[b]}}function Zl(u,p){
-if(u!=null&&(u.idxs?u.idxs.forEach((g,b)=>{qe[b]=g}):yb(u.idx)||qe.fill(u.idx),he.idx=qe[0]),pt&&he.live){for(let g=0;g<k.length;g++)(g>0||s==1&&!on)&&_h(g,qe[g]);bh()}rn=!1,p!==!1&&yt("setLegend")}o.
-setLegend=Zl;function _h(u,p){let g=k[u],b=u==0&&X==2?hn:t[u],w;on?w=g.values(o,u,p)??Zn:(w=g.value(o,p==null?null:b[p],u,p),w=w==null?Zn:{_:w}),he.values[u]=w}function ko(u,p,g){ic=ze,cc=Ze,[ze,Ze]=U.
-move(o,ze,Ze),U.left=ze,U.top=Ze,Nt&&(ts&&An(ts,ht(ze),0,de,W),ns&&An(ns,0,ht(Ze),de,W));let b,w=gt>bt;Dn=We,no=null;let y=N.ori==0?de:W,T=N.ori==1?de:W;if(ze<0||Ot==0||w){b=U.idx=null;for(let C=0;C<k.
-length;C++){let R=ln[C];R!=null&&An(R,-10,-10,de,W)}Go&&Sn(null,ls,!0,u==null&&ft.setSeries),he.live&&(qe.fill(b),rn=!0)}else{let C,R,q;s==1&&(C=N.ori==0?ze:Ze,R=Tn(C,F),b=U.idx=wn(R,t[0],gt,bt),q=D(t[0][b],
-N,y,0));let I=-10,z=-10,se=0,Re=0,Ce=!0,be="",ee="";for(let J=s==2?1:0;J<k.length;J++){let Ue=k[J],it=qe[J],vt=it==null?null:s==1?t[J][it]:t[J][1][it],De=U.dataIdx(o,J,b,R),ct=De==null?null:s==1?t[J][De]:
-t[J][1][De];if(rn=rn||ct!=vt||De!=it,qe[J]=De,J>0&&Ue.show){let Gt=De==null?-10:De==b?q:D(s==1?t[0][De]:t[J][0][De],N,y,0),Lt=ct==null?-10:te(ct,s==1?S[Ue.scale]:S[Ue.facets[1].scale],T,0);if(Go&&ct!=
-null){let an=N.ori==1?ze:Ze,$n=$t(xn.dist(o,J,De,Lt,an));if($n<Dn){let On=xn.bias;if(On!=0){let Qt=Tn(an,Ue.scale),cn=ct>=0?1:-1,gn=Qt>=0?1:-1;gn==cn&&(gn==1?On==1?ct>=Qt:ct<=Qt:On==1?ct<=Qt:ct>=Qt)&&
-(Dn=$n,no=J)}else Dn=$n,no=J}}if(rn||Qo){let an,$n;N.ori==0?(an=Gt,$n=Lt):(an=Lt,$n=Gt);let On,Qt,cn,gn,Mn,Ft,Kt=!0,xo=Ct.bbox;if(xo!=null){Kt=!1;let qt=xo(o,J);cn=qt.left,gn=qt.top,On=qt.width,Qt=qt.
-height}else cn=an,gn=$n,On=Qt=Ct.size(o,J);if(Ft=Ct.fill(o,J),Mn=Ct.stroke(o,J),Qo)J==no&&Dn<=xn.prox&&(I=cn,z=gn,se=On,Re=Qt,Ce=Kt,be=Ft,ee=Mn);else{let qt=ln[J];qt!=null&&(Ko[J]=cn,Yo[J]=gn,ud(qt,On,
-Qt,Kt),id(qt,Ft,Mn),An(qt,dn(cn),dn(gn),de,W))}}}}if(Qo){let J=xn.prox,Ue=vo==null?Dn<=J:Dn>J||no!=vo;if(rn||Ue){let it=ln[0];it!=null&&(Ko[0]=I,Yo[0]=z,ud(it,se,Re,Ce),id(it,be,ee),An(it,dn(I),dn(z),
-de,W))}}}if(Ve.show&&eo)if(u!=null){let[C,R]=ft.scales,[q,I]=ft.match,[z,se]=u.cursor.sync.scales,Re=u.cursor.drag;if(_t=Re._x,wt=Re._y,_t||wt){let{left:Ce,top:be,width:ee,height:J}=u.select,Ue=u.scales[z].
-ori,it=u.posToVal,vt,De,ct,Gt,Lt,an=C!=null&&q(C,z),$n=R!=null&&I(R,se);an&&_t?(Ue==0?(vt=Ce,De=ee):(vt=be,De=J),ct=S[C],Gt=D(it(vt,z),ct,y,0),Lt=D(it(vt+De,z),ct,y,0),Is(yn(Gt,Lt),$t(Lt-Gt))):Is(0,y),
-$n&&wt?(Ue==1?(vt=Ce,De=ee):(vt=be,De=J),ct=S[R],Gt=te(it(vt,se),ct,T,0),Lt=te(it(vt+De,se),ct,T,0),Ws(yn(Gt,Lt),$t(Lt-Gt))):Ws(0,T)}else ta()}else{let C=$t(ic-lc),R=$t(cc-ac);if(N.ori==1){let se=C;C=
-R,R=se}_t=Mt.x&&C>=Mt.dist,wt=Mt.y&&R>=Mt.dist;let q=Mt.uni;q!=null?_t&&wt&&(_t=C>=q,wt=R>=q,!_t&&!wt&&(R>C?wt=!0:_t=!0)):Mt.x&&Mt.y&&(_t||wt)&&(_t=wt=!0);let I,z;_t&&(N.ori==0?(I=os,z=ze):(I=ss,z=Ze),
-Is(yn(I,z),$t(z-I)),wt||Ws(0,T)),wt&&(N.ori==1?(I=os,z=ze):(I=ss,z=Ze),Ws(yn(I,z),$t(z-I)),_t||Is(0,y)),!_t&&!wt&&(Is(0,0),Ws(0,0))}if(Mt._x=_t,Mt._y=wt,u==null){if(g){if(vc!=null){let[C,R]=ft.scales;
-ft.values[0]=C!=null?Tn(N.ori==0?ze:Ze,C):null,ft.values[1]=R!=null?Tn(N.ori==1?ze:Ze,R):null}Hs(si,o,ze,Ze,de,W,b)}if(Go){let C=g&&ft.setSeries,R=xn.prox;vo==null?Dn<=R&&Sn(no,ls,!0,C):Dn>R?Sn(null,ls,
-!0,C):no!=vo&&Sn(no,ls,!0,C)}}rn&&(he.idx=b,Zl()),p!==!1&&yt("setCursor")}let oo=null;Object.defineProperty(o,"rect",{get(){return oo==null&&Bs(!1),oo}});function Bs(u=!1){u?oo=null:(oo=_.getBoundingClientRect(),
-yt("syncRect",oo))}function dc(u,p,g,b,w,y,T){U._lock||eo&&u!=null&&u.movementX==0&&u.movementY==0||(Xl(u,p,g,b,w,y,T,!1,u!=null),u!=null?ko(null,!0,!0):ko(p,!0,!1))}function Xl(u,p,g,b,w,y,T,C,R){if(oo==
-null&&Bs(!1),wo(u),u!=null)g=u.clientX-oo.left,b=u.clientY-oo.top;else{if(g<0||b<0){ze=-10,Ze=-10;return}let[q,I]=ft.scales,z=p.cursor.sync,[se,Re]=z.values,[Ce,be]=z.scales,[ee,J]=ft.match,Ue=p.axes[0].
-side%2==1,it=N.ori==0?de:W,vt=N.ori==1?de:W,De=Ue?y:w,ct=Ue?w:y,Gt=Ue?b:g,Lt=Ue?g:b;if(Ce!=null?g=ee(q,Ce)?i(se,S[q],it,0):-10:g=it*(Gt/De),be!=null?b=J(I,be)?i(Re,S[I],vt,0):-10:b=vt*(Lt/ct),N.ori==1){
-let an=g;g=b,b=an}}R&&(p==null||p.cursor.event.type==si)&&((g<=1||g>=de-1)&&(g=qo(g,de)),(b<=1||b>=W-1)&&(b=qo(b,W))),C?(lc=g,ac=b,[os,ss]=U.move(o,g,b)):(ze=g,Ze=b)}let ea={width:0,height:0,left:0,top:0};
-function ta(){xr(ea,!1)}let pc,mc,hc,$c;function gc(u,p,g,b,w,y,T){eo=!0,_t=wt=Mt._x=Mt._y=!1,Xl(u,p,g,b,w,y,T,!0,!1),u!=null&&(At(ri,ui,bc,!1),Hs(td,o,os,ss,de,W,null));let{left:C,top:R,width:q,height:I}=Ve;
-pc=C,mc=R,hc=q,$c=I}function bc(u,p,g,b,w,y,T){eo=Mt._x=Mt._y=!1,Xl(u,p,g,b,w,y,T,!1,!0);let{left:C,top:R,width:q,height:I}=Ve,z=q>0||I>0,se=pc!=C||mc!=R||hc!=q||$c!=I;if(z&&se&&xr(Ve),Mt.setScale&&z&&
-se){let Re=C,Ce=q,be=R,ee=I;if(N.ori==1&&(Re=R,Ce=I,be=C,ee=q),_t&&to(F,Tn(Re,F),Tn(Re+Ce,F)),wt)for(let J in S){let Ue=S[J];J!=F&&Ue.from==null&&Ue.min!=We&&to(J,Tn(be+ee,J),Tn(be,J))}ta()}else U.lock&&
-(U._lock=!U._lock,ko(p,!0,u!=null));u!=null&&(Vo(ri,ui),Hs(ri,o,ze,Ze,de,W,null))}function wh(u,p,g,b,w,y,T){if(U._lock)return;wo(u);let C=eo;if(eo){let R=!0,q=!0,I=10,z,se;N.ori==0?(z=_t,se=wt):(z=wt,
-se=_t),z&&se&&(R=ze<=I||ze>=de-I,q=Ze<=I||Ze>=W-I),z&&R&&(ze=ze<os?0:de),se&&q&&(Ze=Ze<ss?0:W),ko(null,!0,!0),eo=!1}ze=-10,Ze=-10,qe.fill(null),ko(null,!0,!0),C&&(eo=C)}function _c(u,p,g,b,w,y,T){U._lock||
-(wo(u),ql(),ta(),u!=null&&Hs(sd,o,ze,Ze,de,W,null))}function wc(){P.forEach(q0),Fl(o.width,o.height,!0)}Wo(ml,ys,wc);let as={};as.mousedown=gc,as.mousemove=dc,as.mouseup=bc,as.dblclick=_c,as.setSeries=
-(u,p,g,b)=>{let w=ft.match[2];g=w(o,p,g),g!=-1&&Sn(g,b,!0,!1)},Nt&&(At(td,_,gc),At(si,_,dc),At(nd,_,u=>{wo(u),Bs(!1)}),At(od,_,wh),At(sd,_,_c),bi.add(o),o.syncRect=Bs);let Sr=o.hooks=e.hooks||{};function yt(u,p,g){
-Gl?Ds.push([u,p,g]):u in Sr&&Sr[u].forEach(b=>{b.call(null,o,p,g)})}(e.plugins||[]).forEach(u=>{for(let p in u.hooks)Sr[p]=(Sr[p]||[]).concat(u.hooks[p])});let yc=(u,p,g)=>g,ft=dt({key:null,setSeries:!1,
-filters:{pub:hd,sub:hd},scales:[F,k[1]?k[1].scale:null],match:[$d,$d,yc],values:[null,null]},U.sync);ft.match.length==2&&ft.match.push(yc),U.sync=ft;let vc=ft.key,na=dp(vc);function Hs(u,p,g,b,w,y,T){
-ft.filters.pub(u,p,g,b,w,y,T)&&na.pub(u,p,g,b,w,y,T)}na.sub(o);function yh(u,p,g,b,w,y,T){ft.filters.sub(u,p,g,b,w,y,T)&&as[u](null,p,g,b,w,y,T)}o.pub=yh;function vh(){na.unsub(o),bi.delete(o),ho.clear(),
-pi(ml,ys,wc),f.remove(),Le?.remove(),yt("destroy")}o.destroy=vh;function oa(){yt("init",e,t),Zi(t||e.data,!1),K[F]?Ql(F,K[F]):ql(),br=Ve.show&&(Ve.width>0||Ve.height>0),_o=rn=!0,Fl(e.width,e.height)}return k.
-forEach(Ki),P.forEach(eh),n?n instanceof HTMLElement?(n.appendChild(f),oa()):n(o,oa):oa(),o}Tt.assign=dt;Tt.fmtNum=Si;Tt.rangeNum=hl;Tt.rangeLog=bl;Tt.rangeAsinh=ki;Tt.orient=Ho;Tt.pxRatio=Ae;Tt.join=
-Mb;Tt.fmtDate=Oi,Tt.tzDate=Ib;Tt.sync=dp;{Tt.addGap=y0,Tt.clipGaps=yl;let e=Tt.paths={points:bp};e.linear=wp,e.stepped=x0,e.bars=S0,e.spline=O0}var xp=150,Cs=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],Ps=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Ln(e){let{title:t,times:n,lines:o,format:s,log:r}=e,
-a=pe(null),i=pe(void 0),c=pe(e),[f,d]=B(null);c.current=e,xe(()=>{let $=a.current,h=new Tt({...D0(()=>c.current,d),width:$.clientWidth,height:xp},[[]],$);i.current=h;let _=new ResizeObserver(()=>h.setSize(
-{width:$.clientWidth,height:xp})),x=()=>h.redraw(!1,!0);return _.observe($),addEventListener("theme",x),document.fonts.ready.then(x),()=>{_.disconnect(),removeEventListener("theme",x),h.destroy()}},[]),
-xe(()=>{let $=o.map(({values:h})=>r?h.map(_=>_===null?_:Math.max(_,Cs[0])):h);i.current?.setData([n,...$])},[n]);let m=({values:$})=>(f===null?$.findLast(h=>h!==null):$[f])??null;return l`<section class="card plot">
+getHours()>=12?"p":"a",mm:e=>cr(e.getMinutes()),m:e=>e.getMinutes(),ss:e=>cr(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>zb(e.getMilliseconds())};function Ci(e,t){t=t||jb;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
+s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?Vb[s[1]]:s[0]);return r=>{let a="";for(let i=0;i<n.length;i++)a+=typeof n[i]=="string"?n[i]:n[i](r,t);return a}}var Ub=new Intl.DateTimeFormat().resolvedOptions().
+timeZone;function Jb(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==Ub?n=e:(n=new Date(e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),
+n}var lp=e=>e%1==0,bl=[1,2,2.5,5],Gb=$r(10,-32,0,bl),ap=$r(10,0,32,bl),Qb=ap.filter(lp),Io=Gb.concat(ap),Ni=`
+`,ip="{YYYY}",Td=Ni+ip,cp="{M}/{D}",dr=Ni+cp,pl=dr+"/{YY}",up="{aa}",Kb="{h}:{mm}",ys=Kb+up,Od=Ni+ys,Md=":{ss}",qe=null;function fp(e){let t=e*1e3,n=t*60,o=n*60,s=o*24,r=s*30,a=s*365,c=(e==1?$r(10,0,3,
+bl).filter(lp):$r(10,-3,0,bl)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,r,r*2,r*3,r*4,r*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),
+f=[[a,ip,qe,qe,qe,qe,qe,qe,1],[s*28,"{MMM}",Td,qe,qe,qe,qe,qe,1],[s,cp,Td,qe,qe,qe,qe,qe,1],[o,"{h}"+up,pl,qe,dr,qe,qe,qe,1],[n,ys,pl,qe,dr,qe,qe,qe,1],[t,Md,pl+" "+ys,qe,dr+" "+ys,qe,Od,qe,1],[e,Md+"\
+.{fff}",pl+" "+ys,qe,dr+" "+ys,qe,Od,qe,1]];function d(m){return(h,$,w,y,k,O)=>{let x=[],C=k>=a,S=k>=r&&k<a,V=m(w),q=je(V*e,3),ce=ui(V.getFullYear(),C?0:V.getMonth(),S||C?1:V.getDate()),Y=je(ce*e,3);if(S||
+C){let me=S?k/r:0,Z=C?k/a:0,R=q==Y?q:je(ui(ce.getFullYear()+Z,ce.getMonth()+me,1)*e,3),X=new Date($t(R/e)),D=X.getFullYear(),te=X.getMonth();for(let K=0;R<=y;K++){let ke=ui(D+Z*K,te+me*K,1),Q=ke-m(je(
+ke*e,3));R=je((+ke+Q)*e,3),R<=y&&x.push(R)}}else{let me=k>=s?s:k,Z=tn(w)-tn(q),R=Y+Z+yl(q-Y,me);x.push(R);let X=m(R),D=X.getHours()+X.getMinutes()/n+X.getSeconds()/o,te=k/o,K=h.axes[$]._space,ke=O/K;for(;R=
+je(R+k,e==1?0:3),!(R>y);)if(te>1){let Q=tn(je(D+te,6))%24,Pe=m(R).getHours()-Q;Pe>1&&(Pe=-1),R-=Pe*o,D=(D+te)%24;let Fe=x[x.length-1];je((R-Fe)/k,3)*ke>=.7&&x.push(R)}else x.push(R)}return x}}return[c,
+f,d]}var[Yb,Zb,Xb]=fp(1),[e0,t0,n0]=fp(.001);$r(2,-53,53,[1]);function Pd(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function Cd(e,t){return(n,o,s,r,a)=>{let i=t.
+find(w=>a>=w[0])||t[t.length-1],c,f,d,m,h,$;return o.map(w=>{let y=e(w),k=y.getFullYear(),O=y.getMonth(),x=y.getDate(),C=y.getHours(),S=y.getMinutes(),V=y.getSeconds(),q=k!=c&&i[2]||O!=f&&i[3]||x!=d&&
+i[4]||C!=m&&i[5]||S!=h&&i[6]||V!=$&&i[7]||i[1];return c=k,f=O,d=x,m=C,h=S,$=V,q(y)})}}function o0(e,t){let n=Ci(t);return(o,s,r,a,i)=>s.map(c=>n(e(c)))}function ui(e,t,n){return new Date(e,t,n)}function Nd(e,t){
+return t(e)}var s0="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function Ed(e,t){return(n,o,s,r)=>r==null?xi:t(e(o))}function r0(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?n.points.stroke(e,
+t):null}function l0(e,t){return e.series[t].fill(e,t)}var a0={show:!0,live:!0,isolate:!1,mount:Tb,markers:{show:!0,width:2,stroke:r0,fill:l0,dash:"solid"},idx:null,idxs:null,values:[]};function i0(e,t){
+let n=e.cursor.points,o=fn(),s=n.size(e,t);Ze(o,ur,s),Ze(o,fr,s);let r=s/-2;Ze(o,"marginLeft",r),Ze(o,"marginTop",r);let a=n.width(e,t,s);return a&&Ze(o,"borderWidth",a),o}function c0(e,t){let n=e.series[t].
+points;return n._fill||n._stroke}function u0(e,t){let n=e.series[t].points;return n._stroke||n._fill}function f0(e,t){return e.series[t].points.size}var fi=[0,0];function d0(e,t,n){return fi[0]=t,fi[1]=
+n,fi}function ml(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function di(e,t,n,o=!0){return s=>{(!o||s.target==t)&&n(s)}}var p0={show:!0,x:!0,y:!0,lock:!1,move:d0,points:{one:!1,show:i0,
+size:f0,width:0,stroke:u0,fill:c0},bind:{mousedown:ml,mouseup:ml,click:ml,dblclick:ml,mousemove:di,mouseleave:di,mouseenter:di},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),
+t.stopImmediatePropagation()},_x:!1,_y:!1},focus:{dist:(e,t,n,o,s)=>o-s,prox:-1,bias:0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,event:null},dp={show:!0,
+stroke:"rgba(0,0,0,0.07)",width:2},Ei=dt({},dp,{filter:Zd}),pp=dt({},Ei,{size:10}),mp=dt({},dp,{show:!1}),Ai='12px system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, "Noto Sans", s\
+ans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',$p="bold "+Ai,hp=1.5,Ad={show:!0,scale:"x",stroke:ki,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:$p,
+side:2,grid:Ei,ticks:pp,border:mp,font:Ai,lineGap:hp,rotate:0},m0="Value",$0="Time",Rd={show:!0,scale:"x",auto:!1,sorted:1,min:He,max:-He,idxs:[]};function h0(e,t,n,o,s){return t.map(r=>r==null?"":Mi(
+r))}function g0(e,t,n,o,s,r,a){let i=[],c=mo.get(s)||0;n=a?n:je(yl(n,s),c);for(let f=n;f<=o;f=je(f+s,c))i.push(Object.is(f,-0)?0:f);return i}function bi(e,t,n,o,s,r,a){let i=[],c=e.scales[e.axes[t].scale].
+log,f=c==10?Gn:Qd,d=tn(f(n));s=ks(c,d),c==10&&(s=Io[vn(s,Io)]);let m=n,h=s*c;c==10&&(h=Io[vn(h,Io)]);do i.push(m),m=m+s,c==10&&!mo.has(m)&&(m=je(m,mo.get(s))),m>=h&&(s=m,h=s*c,c==10&&(h=Io[vn(h,Io)]));while(m<=
+o);return i}function b0(e,t,n,o,s,r,a){let c=e.scales[e.axes[t].scale].asinh,f=o>c?bi(e,t,Wt(c,n),o,s):[c],d=o>=0&&n<=0?[0]:[];return(n<-c?bi(e,t,Wt(c,-o),-n,s):[c]).reverse().map(h=>-h).concat(d,f)}var gp=/./,
+_0=/[12357]/,w0=/[125]/,Ld=/1/,_i=(e,t,n,o)=>e.map((s,r)=>t==4&&s==0||r%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function y0(e,t,n,o,s){let r=e.axes[n],a=r.scale,i=e.scales[a],c=e.valToPos,f=r.
+_space,d=c(10,a),m=c(9,a)-d>=f?gp:c(7,a)-d>=f?_0:c(5,a)-d>=f?w0:Ld;if(m==Ld){let h=ht(c(1,a)-d);if(h<f)return _i(t.slice().reverse(),i.distr,m,dn(f/h)).reverse()}return _i(t,i.distr,m,1)}function v0(e,t,n,o,s){
+let r=e.axes[n],a=r.scale,i=r._space,c=e.valToPos,f=ht(c(1,a)-c(2,a));return f<i?_i(t.slice().reverse(),3,gp,dn(i/f)).reverse():t}function k0(e,t,n,o){return o==null?xi:t==null?"":Mi(t)}var qd={show:!0,
+scale:"y",stroke:ki,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:$p,side:3,grid:Ei,ticks:pp,border:mp,font:Ai,lineGap:hp,rotate:0};function x0(e,t){let n=3+(e||1)*2;return je(n*t,
+3)}function S0(e,t){let{scale:n,idxs:o}=e.series[0],s=e._data[0],r=e.valToPos(s[o[0]],n,!0),a=e.valToPos(s[o[1]],n,!0),i=ht(a-r),c=e.series[t],f=i/(c.points.space*Re);return o[1]-o[0]<=f}var Fd={scale:null,
+auto:!0,sorted:0,min:He,max:-He},bp=(e,t,n,o,s)=>s,Dd={show:!0,auto:!0,sorted:0,gaps:bp,alpha:1,facets:[dt({},Fd,{scale:"x"}),dt({},Fd,{scale:"y"})]},Id={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
+gaps:bp,alpha:1,points:{show:S0,filter:null},values:null,min:He,max:-He,idxs:[],path:null,clip:null};function T0(e,t,n,o,s){return n/10}var _p={time:!0,auto:!0,distr:1,log:10,asinh:1,min:null,max:null,
+dir:1,ori:0},O0=dt({},_p,{time:!1,ori:1}),Wd={};function wp(e,t){let n=Wd[e];return n||(n={key:e,plots:[],sub(o){n.plots.push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,r,a,i,c,f){for(let d=0;d<
+n.plots.length;d++)n.plots[d]!=s&&n.plots[d].pub(o,s,r,a,i,c,f)}},e!=null&&(Wd[e]=n)),n}var Ts=1,wi=2;function jo(e,t,n){let o=e.mode,s=e.series[t],r=o==2?e._data[t]:e._data,a=e.scales,i=e.bbox,c=r[0],
+f=o==2?r[1]:r[t],d=o==2?a[s.facets[0].scale]:a[e.series[0].scale],m=o==2?a[s.facets[1].scale]:a[s.scale],h=i.left,$=i.top,w=i.width,y=i.height,k=e.valToPosH,O=e.valToPosV;return d.ori==0?n(s,c,f,d,m,k,
+O,h,$,w,y,xl,Ms,Tl,vp,xp):n(s,c,f,d,m,O,k,$,h,y,w,Sl,Ps,qi,kp,Sp)}function Ri(e,t){let n=0,o=0,s=Ee(e.bands,Pi);for(let r=0;r<s.length;r++){let a=s[r];a.series[0]==t?n=a.dir:a.series[1]==t&&(a.dir==1?
+o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function M0(e,t,n,o,s){let r=e.mode,a=e.series[t],i=r==2?a.facets[1].scale:a.scale,c=e.scales[i];return s==-1?c.min:s==1?c.max:c.distr==3?c.dir==1?c.min:c.
+max:0}function Qn(e,t,n,o,s,r){return jo(e,t,(a,i,c,f,d,m,h,$,w,y,k)=>{let O=a.pxRound,x=f.dir*(f.ori==0?1:-1),C=f.ori==0?Ms:Ps,S,V;x==1?(S=n,V=o):(S=o,V=n);let q=O(m(i[S],f,y,$)),ce=O(h(c[S],d,k,w)),
+Y=O(m(i[V],f,y,$)),me=O(h(r==1?d.max:d.min,d,k,w)),Z=new Path2D(s);return C(Z,Y,me),C(Z,q,me),C(Z,q,ce),Z})}function kl(e,t,n,o,s,r){let a=null;if(e.length>0){a=new Path2D;let i=t==0?Tl:qi,c=n;for(let m=0;m<
+e.length;m++){let h=e[m];if(h[1]>h[0]){let $=h[0]-c;$>0&&i(a,c,o,$,o+r),c=h[1]}}let f=n+s-c,d=10;f>0&&i(a,c,o-d/2,f,o+r+d)}return a}function P0(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=n:e.push([t,n])}
+function Li(e,t,n,o,s,r,a){let i=[],c=e.length;for(let f=s==1?n:o;f>=n&&f<=o;f+=s)if(t[f]===null){let m=f,h=f;if(s==1)for(;++f<=o&&t[f]===null;)h=f;else for(;--f>=n&&t[f]===null;)h=f;let $=r(e[m]),w=h==
+m?$:r(e[h]),y=m-s;$=a<=0&&y>=0&&y<c?r(e[y]):$;let O=h+s;w=a>=0&&O>=0&&O<c?r(e[O]):w,w>=$&&i.push([$,w])}return i}function Bd(e){return e==0?Yd:e==1?$t:t=>Do(t,e)}function yp(e){let t=e==0?xl:Sl,n=e==0?
+(s,r,a,i,c,f)=>{s.arcTo(r,a,i,c,f)}:(s,r,a,i,c,f)=>{s.arcTo(a,r,c,i,f)},o=e==0?(s,r,a,i,c)=>{s.rect(r,a,i,c)}:(s,r,a,i,c)=>{s.rect(a,r,c,i)};return(s,r,a,i,c,f=0,d=0)=>{f==0&&d==0?o(s,r,a,i,c):(f=kn(f,
+i/2,c/2),d=kn(d,i/2,c/2),t(s,r+f,a),n(s,r+i,a,r+i,a+c,f),n(s,r+i,a+c,r,a+c,d),n(s,r,a+c,r,a,d),n(s,r,a,r+i,a,f),s.closePath())}}var xl=(e,t,n)=>{e.moveTo(t,n)},Sl=(e,t,n)=>{e.moveTo(n,t)},Ms=(e,t,n)=>{
+e.lineTo(t,n)},Ps=(e,t,n)=>{e.lineTo(n,t)},Tl=yp(0),qi=yp(1),vp=(e,t,n,o,s,r)=>{e.arc(t,n,o,s,r)},kp=(e,t,n,o,s,r)=>{e.arc(n,t,o,s,r)},xp=(e,t,n,o,s,r,a)=>{e.bezierCurveTo(t,n,o,s,r,a)},Sp=(e,t,n,o,s,r,a)=>{
+e.bezierCurveTo(n,t,s,o,a,r)};function Tp(e){return(t,n,o,s,r)=>jo(t,n,(a,i,c,f,d,m,h,$,w,y,k)=>{let{pxRound:O,points:x}=a,C,S;f.ori==0?(C=xl,S=vp):(C=Sl,S=kp);let V=je(x.width*Re,3),q=(x.size-x.width)/
+2*Re,ce=je(q*2,3),Y=new Path2D,me=new Path2D,{left:Z,top:R,width:X,height:D}=t.bbox;Tl(me,Z-ce,R-ce,X+ce*2,D+ce*2);let te=K=>{if(c[K]!=null){let ke=O(m(i[K],f,y,$)),Q=O(h(c[K],d,k,w));C(Y,ke+q,Q),S(Y,
+ke,Q,q,0,$l*2)}};if(r)r.forEach(te);else for(let K=o;K<=s;K++)te(K);return{stroke:V>0?Y:null,fill:Y,clip:me,flags:Ts|wi}})}function Op(e){return(t,n,o,s,r,a)=>{o!=s&&(r!=o&&a!=o&&e(t,n,o),r!=s&&a!=s&&
+e(t,n,s),e(t,n,a))}}var C0=Op(Ms),N0=Op(Ps);function Mp(e){let t=Ee(e?.alignGaps,0);return(n,o,s,r)=>jo(n,o,(a,i,c,f,d,m,h,$,w,y,k)=>{[s,r]=_l(c,s,r);let O=a.pxRound,x=D=>O(m(D,f,y,$)),C=D=>O(h(D,d,k,
+w)),S,V;f.ori==0?(S=Ms,V=C0):(S=Ps,V=N0);let q=f.dir*(f.ori==0?1:-1),ce={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:Ts},Y=ce.stroke,me=!1;if(r-s>=y*4){let D=J=>n.posToVal(J,f.key,
+!0),te=null,K=null,ke,Q,Bt,Xe=x(i[q==1?s:r]),Pe=x(i[s]),Fe=x(i[r]),he=D(q==1?Pe+1:Fe-1);for(let J=q==1?s:r;J>=s&&J<=r;J+=q){let pt=i[J],et=(q==1?pt<he:pt>he)?Xe:x(pt),Le=c[J];et==Xe?Le!=null?(Q=Le,te==
+null?(S(Y,et,C(Q)),ke=te=K=Q):Q<te?te=Q:Q>K&&(K=Q)):Le===null&&(me=!0):(te!=null&&V(Y,Xe,C(te),C(K),C(ke),C(Q)),Le!=null?(Q=Le,S(Y,et,C(Q)),te=K=ke=Q):(te=K=null,Le===null&&(me=!0)),Xe=et,he=D(Xe+q))}
+te!=null&&te!=K&&Bt!=Xe&&V(Y,Xe,C(te),C(K),C(ke),C(Q))}else for(let D=q==1?s:r;D>=s&&D<=r;D+=q){let te=c[D];te===null?me=!0:te!=null&&S(Y,x(i[D]),C(te))}let[R,X]=Ri(n,o);if(a.fill!=null||R!=0){let D=ce.
+fill=new Path2D(Y),te=a.fillTo(n,o,a.min,a.max,R),K=C(te),ke=x(i[s]),Q=x(i[r]);q==-1&&([Q,ke]=[ke,Q]),S(D,Q,K),S(D,ke,K)}if(!a.spanGaps){let D=[];me&&D.push(...Li(i,c,s,r,q,x,t)),ce.gaps=D=a.gaps(n,o,
+s,r,D),ce.clip=kl(D,f.ori,$,w,y,k)}return X!=0&&(ce.band=X==2?[Qn(n,o,s,r,Y,-1),Qn(n,o,s,r,Y,1)]:Qn(n,o,s,r,Y,X)),ce})}function E0(e){let t=Ee(e.align,1),n=Ee(e.ascDesc,!1),o=Ee(e.alignGaps,0),s=Ee(e.
+extend,!1);return(r,a,i,c)=>jo(r,a,(f,d,m,h,$,w,y,k,O,x,C)=>{[i,c]=_l(m,i,c);let S=f.pxRound,{left:V,width:q}=r.bbox,ce=Pe=>S(w(Pe,h,x,k)),Y=Pe=>S(y(Pe,$,C,O)),me=h.ori==0?Ms:Ps,Z={stroke:new Path2D,fill:null,
+clip:null,band:null,gaps:null,flags:Ts},R=Z.stroke,X=h.dir*(h.ori==0?1:-1),D=Y(m[X==1?i:c]),te=ce(d[X==1?i:c]),K=te,ke=te;s&&t==-1&&(ke=V,me(R,ke,D)),me(R,te,D);for(let Pe=X==1?i:c;Pe>=i&&Pe<=c;Pe+=X){
+let Fe=m[Pe];if(Fe==null)continue;let he=ce(d[Pe]),J=Y(Fe);t==1?me(R,he,D):me(R,K,J),me(R,he,J),D=J,K=he}let Q=K;s&&t==1&&(Q=V+q,me(R,Q,D));let[Bt,Xe]=Ri(r,a);if(f.fill!=null||Bt!=0){let Pe=Z.fill=new Path2D(
+R),Fe=f.fillTo(r,a,f.min,f.max,Bt),he=Y(Fe);me(Pe,Q,he),me(Pe,ke,he)}if(!f.spanGaps){let Pe=[];Pe.push(...Li(d,m,i,c,X,ce,o));let Fe=f.width*Re/2,he=n||t==1?Fe:-Fe,J=n||t==-1?-Fe:Fe;Pe.forEach(pt=>{pt[0]+=
+he,pt[1]+=J}),Z.gaps=Pe=f.gaps(r,a,i,c,Pe),Z.clip=kl(Pe,h.ori,k,O,x,C)}return Xe!=0&&(Z.band=Xe==2?[Qn(r,a,i,c,R,-1),Qn(r,a,i,c,R,1)]:Qn(r,a,i,c,R,Xe)),Z})}function Hd(e,t,n,o,s,r,a=He){if(e.length>1){
+let i=null;for(let c=0,f=1/0;c<e.length;c++)if(t[c]!==void 0){if(i!=null){let d=ht(e[c]-e[i]);d<f&&(f=d,a=ht(n(e[c],o,s,r)-n(e[i],o,s,r)))}i=c}}return a}function A0(e){e=e||mr;let t=Ee(e.size,[.6,He,1]),
+n=e.align||0,o=e.gap||0,s=e.radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let r=ve(s),a=1-t[0],i=Ee(t[1],He),c=Ee(t[2],1),f=Ee(e.disp,mr),d=Ee(e.each,$=>{}),{fill:m,stroke:h}=f;return($,w,y,k)=>jo(
+$,w,(O,x,C,S,V,q,ce,Y,me,Z,R)=>{let X=O.pxRound,D=n,te=o*Re,K=i*Re,ke=c*Re,Q,Bt;S.ori==0?[Q,Bt]=r($,w):[Bt,Q]=r($,w);let Xe=S.dir*(S.ori==0?1:-1),Pe=S.ori==0?Tl:qi,Fe=S.ori==0?d:(H,ze,mt,Jo,go,Sn,bo)=>{
+d(H,ze,mt,go,Jo,bo,Sn)},he=Ee($.bands,Pi).find(H=>H.series[0]==w),J=he!=null?he.dir:0,pt=O.fillTo($,w,O.min,O.max,J),At=X(ce(pt,V,R,me)),et,Le,pn,Ut=Z,st=X(O.width*Re),xn=!1,In=null,on=null,Xn=null,zo=null;
+m!=null&&(st==0||h!=null)&&(xn=!0,In=m.values($,w,y,k),on=new Map,new Set(In).forEach(H=>{H!=null&&on.set(H,new Path2D)}),st>0&&(Xn=h.values($,w,y,k),zo=new Map,new Set(Xn).forEach(H=>{H!=null&&zo.set(
+H,new Path2D)})));let{x0:Vo,size:qs}=f;if(Vo!=null&&qs!=null){D=1,x=Vo.values($,w,y,k),Vo.unit==2&&(x=x.map(mt=>$.posToVal(Y+mt*Z,S.key,!0)));let H=qs.values($,w,y,k);qs.unit==2?Le=H[0]*Z:Le=q(H[0],S,
+Z,Y)-q(0,S,Z,Y),Ut=Hd(x,C,q,S,Z,Y,Ut),pn=Ut-Le+te}else Ut=Hd(x,C,q,S,Z,Y,Ut),pn=Ut*a+te,Le=Ut-pn;pn<1&&(pn=0),st>=Le/2&&(st=0),pn<5&&(X=Yd);let gr=pn>0,$o=Ut-pn-(gr?st:0);Le=X(gi($o,ke,K)),et=(D==0?Le/
+2:D==Xe?0:Le)-D*Xe*((D==0?te/2:0)+(gr?st/2:0));let Rt={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Uo=xn?null:new Path2D,Wn=null;if(he!=null)Wn=$.data[he.series[1]];else{let{y0:H,y1:ze}=f;
+H!=null&&ze!=null&&(C=ze.values($,w,y,k),Wn=H.values($,w,y,k))}let ho=Q*Le,pe=Bt*Le;for(let H=Xe==1?y:k;H>=y&&H<=k;H+=Xe){let ze=C[H];if(ze==null)continue;if(Wn!=null){let Ht=Wn[H]??0;if(ze-Ht==0)continue;
+At=ce(Ht,V,R,me)}let mt=S.distr!=2||f!=null?x[H]:H,Jo=q(mt,S,Z,Y),go=ce(Ee(ze,pt),V,R,me),Sn=X(Jo-et),bo=X(Wt(go,At)),Jt=X(kn(go,At)),sn=bo-Jt;if(ze!=null){let Ht=ze<0?pe:ho,mn=ze<0?ho:pe;xn?(st>0&&Xn[H]!=
+null&&Pe(zo.get(Xn[H]),Sn,Jt+tn(st/2),Le,Wt(0,sn-st),Ht,mn),In[H]!=null&&Pe(on.get(In[H]),Sn,Jt+tn(st/2),Le,Wt(0,sn-st),Ht,mn)):Pe(Uo,Sn,Jt+tn(st/2),Le,Wt(0,sn-st),Ht,mn),Fe($,w,H,Sn-st/2,Jt,Le+st,sn)}}
+return st>0?Rt.stroke=xn?zo:Uo:xn||(Rt._fill=O.width==0?O._fill:O._stroke??O._fill,Rt.width=0),Rt.fill=xn?on:Uo,Rt})}function R0(e,t){let n=Ee(t?.alignGaps,0);return(o,s,r,a)=>jo(o,s,(i,c,f,d,m,h,$,w,y,k,O)=>{
+[r,a]=_l(f,r,a);let x=i.pxRound,C=Q=>x(h(Q,d,k,w)),S=Q=>x($(Q,m,O,y)),V,q,ce;d.ori==0?(V=xl,ce=Ms,q=xp):(V=Sl,ce=Ps,q=Sp);let Y=d.dir*(d.ori==0?1:-1),me=C(c[Y==1?r:a]),Z=me,R=[],X=[];for(let Q=Y==1?r:
+a;Q>=r&&Q<=a;Q+=Y)if(f[Q]!=null){let Xe=c[Q],Pe=C(Xe);R.push(Z=Pe),X.push(S(f[Q]))}let D={stroke:e(R,X,V,ce,q,x),fill:null,clip:null,band:null,gaps:null,flags:Ts},te=D.stroke,[K,ke]=Ri(o,s);if(i.fill!=
+null||K!=0){let Q=D.fill=new Path2D(te),Bt=i.fillTo(o,s,i.min,i.max,K),Xe=S(Bt);ce(Q,Z,Xe),ce(Q,me,Xe)}if(!i.spanGaps){let Q=[];Q.push(...Li(c,f,r,a,Y,C,n)),D.gaps=Q=i.gaps(o,s,r,a,Q),D.clip=kl(Q,d.ori,
+w,y,k,O)}return ke!=0&&(D.band=ke==2?[Qn(o,s,r,a,te,-1),Qn(o,s,r,a,te,1)]:Qn(o,s,r,a,te,ke)),D})}function L0(e){return R0(q0,e)}function q0(e,t,n,o,s,r){let a=e.length;if(a<2)return null;let i=new Path2D;
+if(n(i,e[0],t[0]),a==2)o(i,e[1],t[1]);else{let c=Array(a),f=Array(a-1),d=Array(a-1),m=Array(a-1);for(let h=0;h<a-1;h++)d[h]=t[h+1]-t[h],m[h]=e[h+1]-e[h],f[h]=d[h]/m[h];c[0]=f[0];for(let h=1;h<a-1;h++)
+f[h]===0||f[h-1]===0||f[h-1]>0!=f[h]>0?c[h]=0:(c[h]=3*(m[h-1]+m[h])/((2*m[h]+m[h-1])/f[h-1]+(m[h]+2*m[h-1])/f[h]),isFinite(c[h])||(c[h]=0));c[a-1]=f[a-2];for(let h=0;h<a-1;h++)s(i,e[h]+m[h]/3,t[h]+c[h]*
+m[h]/3,e[h+1]-m[h]/3,t[h+1]-c[h+1]*m[h]/3,e[h+1],t[h+1])}return i}var yi=new Set;function jd(){for(let e of yi)e.syncRect(!0)}Os&&(Bo(hb,vs,jd),Bo(gb,vs,jd,!0),Bo(hl,vs,()=>{Tt.pxRatio=Re}));var F0=Mp(),
+D0=Tp();function zd(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((r,a)=>vi(r,a,t,n))}function I0(e,t){return e.map((n,o)=>o==0?{}:dt({},t,n))}function vi(e,t,n,o){return dt(
+{},t==0?n:o,e)}function Pp(e,t,n){return t==null?xs:[t,n]}var W0=Pp;function B0(e,t,n){return t==null?xs:gl(t,n,Oi,!0)}function Cp(e,t,n,o){return t==null?xs:wl(t,n,e.scales[o].log,!1)}var H0=Cp;function Np(e,t,n,o){
+return t==null?xs:Ti(t,n,e.scales[o].log,!1)}var j0=Np;function z0(e,t,n,o,s){let r=Wt(vd(e),vd(t)),a=t-e,i=vn(s/o*a,n);do{let c=n[i],f=o*c/a;if(f>=s&&r+(c<5?mo.get(c):0)<=17)return[c,f]}while(++i<n.length);
+return[0,0]}function Vd(e){let t,n;return e=e.replace(/(\d+)px/,(o,s)=>(t=$t((n=+s)*Re))+"px"),[e,t,n]}function V0(e){e.show&&[e.font,e.labelFont].forEach(t=>{let n=je(t[2]*Re,1);t[0]=t[0].replace(/[0-9.]+px/,
+n+"px"),t[1]=n})}function Tt(e,t,n){let o={mode:Ee(e.mode,1)},s=o.mode;function r(u,p,g,b){let _=p.valToPct(u);return b+g*(p.dir==-1?1-_:_)}function a(u,p,g,b){let _=p.valToPct(u);return b+g*(p.dir==-1?
+_:1-_)}function i(u,p,g,b){return p.ori==0?r(u,p,g,b):a(u,p,g,b)}o.valToPosH=r,o.valToPosV=a;let c=!1;o.status=0;let f=o.root=fn(Zg);if(e.id!=null&&(f.id=e.id),en(f,e.class),e.title){let u=fn(tb,f);u.
+textContent=e.title}let d=yn("canvas"),m=o.ctx=d.getContext("2d"),h=fn(nb,f);Bo("click",h,u=>{u.target===w&&(Ge!=ss||tt!=rs)&&Mt.click(o,u)},!0);let $=o.under=fn(ob,h);h.appendChild(d);let w=o.over=fn(
+sb,h);e=Ss(e);let y=+Ee(e.pxAlign,1),k=Bd(y);(e.plugins||[]).forEach(u=>{u.opts&&(e=u.opts(o,e)||e)});let O=e.ms||.001,x=o.series=s==1?zd(e.series||[],Rd,Id,!1):I0(e.series||[null],Dd),C=o.axes=zd(e.axes||
+[],Ad,qd,!0),S=o.scales={},V=o.bands=e.bands||[];V.forEach(u=>{u.fill=ve(u.fill||null),u.dir=Ee(u.dir,-1)});let q=s==2?x[1].facets[0].scale:x[0].scale,ce={axes:h$,series:f$},Y=(e.drawOrder||["axes","s\
+eries"]).map(u=>ce[u]);function me(u){let p=u.distr==3?g=>Gn(g>0?g:u.clamp(o,g,u.min,u.max,u.key)):u.distr==4?g=>ci(g,u.asinh):u.distr==100?g=>u.fwd(g):g=>g;return g=>{let b=p(g),{_min:_,_max:v}=u,T=v-
+_;return(b-_)/T}}function Z(u){let p=S[u];if(p==null){let g=(e.scales||mr)[u]||mr;if(g.from!=null){Z(g.from);let b=dt({},S[g.from],g,{key:u});b.valToPct=me(b),S[u]=b}else{p=S[u]=dt({},u==q?_p:O0,g),p.
+key=u;let b=p.time,_=p.range,v=po(_);if((u!=q||s==2&&!b)&&(v&&(_[0]==null||_[1]==null)&&(_={min:_[0]==null?_d:{mode:1,hard:_[0],soft:_[0]},max:_[1]==null?_d:{mode:1,hard:_[1],soft:_[1]}},v=!1),!v&&vl(
+_))){let T=_;_=(P,A,F)=>A==null?xs:gl(A,F,T)}p.range=ve(_||(b?W0:u==q?p.distr==3?H0:p.distr==4?j0:Pp:p.distr==3?Cp:p.distr==4?Np:B0)),p.auto=ve(v?!1:p.auto),p.clamp=ve(p.clamp||T0),p._min=p._max=null,
+p.valToPct=me(p)}}}Z("x"),Z("y"),s==1&&x.forEach(u=>{Z(u.scale)}),C.forEach(u=>{Z(u.scale)});for(let u in e.scales)Z(u);let R=S[q],X=R.distr,D,te;R.ori==0?(en(f,Xg),D=r,te=a):(en(f,eb),D=a,te=r);let K={};
+for(let u in S){let p=S[u];(p.min!=null||p.max!=null)&&(K[u]={min:p.min,max:p.max},p.min=p.max=null)}let ke=e.tzDate||(u=>new Date($t(u/O))),Q=e.fmtDate||Ci,Bt=O==1?Xb(ke):n0(ke),Xe=Cd(ke,Pd(O==1?Zb:t0,
+Q)),Pe=Ed(ke,Nd(s0,Q)),Fe=[],he=o.legend=dt({},a0,e.legend),J=o.cursor=dt({},p0,{drag:{y:s==2}},e.cursor),pt=he.show,At=J.show,et=he.markers;he.idxs=Fe,et.width=ve(et.width),et.dash=ve(et.dash),et.stroke=
+ve(et.stroke),et.fill=ve(et.fill);let Le,pn,Ut,st=[],xn=[],In,on=!1,Xn={};if(he.live){let u=x[1]?x[1].values:null;on=u!=null,In=on?u(o,1,0):{_:0};for(let p in In)Xn[p]=xi}if(pt)if(Le=yn("table",ub,f),
+Ut=yn("tbody",null,Le),he.mount(o,Le),on){pn=yn("thead",null,Le,Ut);let u=yn("tr",null,pn);yn("th",null,u);for(var zo in In)yn("th",ld,u).textContent=zo}else en(Le,db),he.live&&en(Le,fb);let Vo={show:!0},
+qs={show:!1};function gr(u,p){if(p==0&&(on||!he.live||s==2))return xs;let g=[],b=yn("tr",pb,Ut,Ut.childNodes[p]);en(b,u.class),u.show||en(b,Wo);let _=yn("th",null,b);if(et.show){let P=fn(mb,_);if(p>0){
+let A=et.width(o,p);A&&(P.style.border=A+"px "+et.dash(o,p)+" "+et.stroke(o,p)),P.style.background=et.fill(o,p)}}let v=fn(ld,_);u.label instanceof HTMLElement?v.appendChild(u.label):v.textContent=u.label,
+p>0&&(et.show||(v.style.color=u.width>0?et.stroke(o,p):et.fill(o,p)),Rt("click",_,P=>{if(J._lock)return;wo(P);let A=x.indexOf(u);if((P.ctrlKey||P.metaKey)!=he.isolate){let F=x.some((I,z)=>z>0&&z!=A&&I.
+show);x.forEach((I,z)=>{z>0&&On(z,F?z==A?Vo:qs:Vo,!0,ft.setSeries)})}else On(A,{show:!u.show},!0,ft.setSeries)},!1),Qo&&Rt(ud,_,P=>{J._lock||(wo(P),On(x.indexOf(u),as,!0,ft.setSeries))},!1));for(var T in In){
+let P=yn("td",$b,b);P.textContent="--",g.push(P)}return[b,g]}let $o=new Map;function Rt(u,p,g,b=!0){let _=$o.get(p)||{},v=J.bind[u](o,p,g,b);v&&(Bo(u,p,_[u]=v),$o.set(p,_))}function Uo(u,p,g){let b=$o.
+get(p)||{};for(let _ in b)(u==null||_==u)&&(hi(_,p,b[_]),delete b[_]);u==null&&$o.delete(p)}let Wn=0,ho=0,pe=0,H=0,ze=0,mt=0,Jo=ze,go=mt,Sn=pe,bo=H,Jt=0,sn=0,Ht=0,mn=0;o.bbox={};let Dl=!1,br=!1,Go=!1,
+_o=!1,_r=!1,rn=!1;function Il(u,p,g){(g||u!=o.width||p!=o.height)&&Xi(u,p),es(!1),Go=!0,br=!0,ts()}function Xi(u,p){o.width=Wn=pe=u,o.height=ho=H=p,ze=mt=0,s$(),r$();let g=o.bbox;Jt=g.left=Do(ze*Re,.5),
+sn=g.top=Do(mt*Re,.5),Ht=g.width=Do(pe*Re,.5),mn=g.height=Do(H*Re,.5)}let t$=3;function n$(){let u=!1,p=0;for(;!u;){p++;let g=m$(p),b=$$(p);u=p==t$||g&&b,u||(Xi(o.width,o.height),br=!0)}}function o$({
+width:u,height:p}){Il(u,p)}o.setSize=o$;function s$(){let u=!1,p=!1,g=!1,b=!1;C.forEach((_,v)=>{if(_.show&&_._show){let{side:T,_size:P}=_,A=T%2,F=_.label!=null?_.labelSize:0,I=P+F;I>0&&(A?(pe-=I,T==3?
+(ze+=I,b=!0):g=!0):(H-=I,T==0?(mt+=I,u=!0):p=!0))}}),yo[0]=u,yo[1]=g,yo[2]=p,yo[3]=b,pe-=eo[1]+eo[3],ze+=eo[3],H-=eo[2]+eo[0],mt+=eo[0]}function r$(){let u=ze+pe,p=mt+H,g=ze,b=mt;function _(v,T){switch(v){case 1:
+return u+=T,u-T;case 2:return p+=T,p-T;case 3:return g-=T,g+T;case 0:return b-=T,b+T}}C.forEach((v,T)=>{if(v.show&&v._show){let P=v.side;v._pos=_(P,v._size),v.label!=null&&(v._lpos=_(P,v.labelSize))}})}
+if(J.dataIdx==null){let u=J.hover,p=u.skip=new Set(u.skip??[]);p.add(void 0);let g=u.prox=ve(u.prox),b=u.bias??=0;J.dataIdx=(_,v,T,P)=>{if(v==0)return T;let A=T,F=g(_,v,T,P)??He,I=F>=0&&F<He,z=R.ori==
+0?pe:H,re=J.left,Ae=t[0],Ce=t[v];if(p.has(Ce[T])){A=null;let we=null,ee=null,G;if(b==0||b==-1)for(G=T;we==null&&G-- >0;)p.has(Ce[G])||(we=G);if(b==0||b==1)for(G=T;ee==null&&G++<Ce.length;)p.has(Ce[G])||
+(ee=G);if(we!=null||ee!=null)if(I){let Ke=we==null?-1/0:D(Ae[we],R,z,0),ct=ee==null?1/0:D(Ae[ee],R,z,0),vt=re-Ke,De=ct-re;vt<=De?vt<=F&&(A=we):De<=F&&(A=ee)}else A=ee==null?we:we==null?ee:T-we<=ee-T?we:
+ee}else I&&ht(re-D(Ae[T],R,z,0))>F&&(A=null);return A}}let wo=u=>{J.event=u};J.idxs=Fe,J._lock=!1;let Pt=J.points;Pt.show=ve(Pt.show),Pt.size=ve(Pt.size),Pt.stroke=ve(Pt.stroke),Pt.width=ve(Pt.width),
+Pt.fill=ve(Pt.fill);let Tn=o.focus=dt({},e.focus||{alpha:.3},J.focus),Qo=Tn.prox>=0,Ko=Qo&&Pt.one,ln=[],Yo=[],Zo=[];function ec(u,p){let g=Pt.show(o,p);if(g instanceof HTMLElement)return en(g,cb),en(g,
+u.class),Fn(g,-10,-10,pe,H),w.insertBefore(g,ln[p]),g}function tc(u,p){if(s==1||p>0){let g=s==1&&S[u.scale].time,b=u.value;u.value=g?Sd(b)?Ed(ke,Nd(b,Q)):b||Pe:b||k0,u.label=u.label||(g?$0:m0)}if(Ko||
+p>0){u.width=u.width==null?1:u.width,u.paths=u.paths||F0||Ob,u.fillTo=ve(u.fillTo||M0),u.pxAlign=+Ee(u.pxAlign,y),u.pxRound=Bd(u.pxAlign),u.stroke=ve(u.stroke||null),u.fill=ve(u.fill||null),u._stroke=
+u._fill=u._paths=u._focus=null;let g=x0(Wt(1,u.width),1),b=u.points=dt({},{size:g,width:Wt(1,g*.2),stroke:u.stroke,space:g*2,paths:D0,_stroke:null,_fill:null},u.points);b.show=ve(b.show),b.filter=ve(b.
+filter),b.fill=ve(b.fill),b.stroke=ve(b.stroke),b.paths=ve(b.paths),b.pxAlign=u.pxAlign}if(pt){let g=gr(u,p);st.splice(p,0,g[0]),xn.splice(p,0,g[1]),he.values.push(null)}if(At){Fe.splice(p,0,null);let g=null;
+Ko?p==0&&(g=ec(u,p)):p>0&&(g=ec(u,p)),ln.splice(p,0,g),Yo.splice(p,0,0),Zo.splice(p,0,0)}yt("addSeries",p)}function l$(u,p){p=p??x.length,u=s==1?vi(u,p,Rd,Id):vi(u,p,{},Dd),x.splice(p,0,u),tc(x[p],p)}
+o.addSeries=l$;function a$(u){if(x.splice(u,1),pt){he.values.splice(u,1),xn.splice(u,1);let p=st.splice(u,1)[0];Uo(null,p.firstChild),p.remove()}At&&(Fe.splice(u,1),ln.splice(u,1)[0].remove(),Yo.splice(
+u,1),Zo.splice(u,1)),yt("delSeries",u)}o.delSeries=a$;let yo=[!1,!1,!1,!1];function i$(u,p){if(u._show=u.show,u.show){let g=u.side%2,b=S[u.scale];b==null&&(u.scale=g?x[1].scale:q,b=S[u.scale]);let _=b.
+time;u.size=ve(u.size),u.space=ve(u.space),u.rotate=ve(u.rotate),po(u.incrs)&&u.incrs.forEach(T=>{!mo.has(T)&&mo.set(T,ep(T))}),u.incrs=ve(u.incrs||(b.distr==2?Qb:_?O==1?Yb:e0:Io)),u.splits=ve(u.splits||
+(_&&b.distr==1?Bt:b.distr==3?bi:b.distr==4?b0:g0)),u.stroke=ve(u.stroke),u.grid.stroke=ve(u.grid.stroke),u.ticks.stroke=ve(u.ticks.stroke),u.border.stroke=ve(u.border.stroke);let v=u.values;u.values=po(
+v)&&!po(v[0])?ve(v):_?po(v)?Cd(ke,Pd(v,Q)):Sd(v)?o0(ke,v):v||Xe:v||h0,u.filter=ve(u.filter||(b.distr>=3&&b.log==10?y0:b.distr==3&&b.log==2?v0:Zd)),u.font=Vd(u.font),u.labelFont=Vd(u.labelFont),u._size=
+u.size(o,null,p,0),u._space=u._rotate=u._incrs=u._found=u._splits=u._values=null,u._size>0&&(yo[p]=!0,u._el=fn(rb,h))}}function Fs(u,p,g,b){let[_,v,T,P]=g,A=p%2,F=0;return A==0&&(P||v)&&(F=p==0&&!_||p==
+2&&!T?$t(Ad.size/3):0),A==1&&(_||T)&&(F=p==1&&!v||p==3&&!P?$t(qd.size/2):0),F}let nc=o.padding=(e.padding||[Fs,Fs,Fs,Fs]).map(u=>ve(Ee(u,Fs))),eo=o._padding=nc.map((u,p)=>u(o,p,yo,0)),Ot,gt=null,bt=null,
+wr=s==1?x[0].idxs:null,$n=null,Ds=!1;function oc(u,p){if(t=u??[],o.data=o._data=t,s==2){Ot=0;for(let g=1;g<x.length;g++)Ot+=t[g][0].length}else{t.length==0&&(o.data=o._data=t=[[]]),$n=t[0],Ot=$n.length;
+let g=t;if(X==2){g=t.slice();let b=g[0]=Array(Ot);for(let _=0;_<Ot;_++)b[_]=_}o._data=t=g}if(es(!0),yt("setData"),X==2&&(Go=!0),p!==!1){let g=R;g.auto(o,Ds)?Wl():no(q,g.min,g.max),_o=_o||J.left>=0,rn=
+!0,ts()}}o.setData=oc;function Wl(){Ds=!0;let u,p;s==1&&(Ot>0?(gt=wr[0]=0,bt=wr[1]=Ot-1,u=t[0][gt],p=t[0][bt],X==2?(u=gt,p=bt):u==p&&(X==3?[u,p]=wl(u,u,R.log,!1):X==4?[u,p]=Ti(u,u,R.log,!1):R.time?p=u+
+$t(86400/O):[u,p]=gl(u,p,Oi,!0))):(gt=wr[0]=u=null,bt=wr[1]=p=null)),no(q,u,p)}let yr,Xo,Bl,Hl,jl,zl,Vl,Ul,Jl,jt;function sc(u,p,g,b,_,v){u??=id,g??=Pi,b??="butt",_??=id,v??="round",u!=yr&&(m.strokeStyle=
+yr=u),_!=Xo&&(m.fillStyle=Xo=_),p!=Bl&&(m.lineWidth=Bl=p),v!=jl&&(m.lineJoin=jl=v),b!=zl&&(m.lineCap=zl=b),g!=Hl&&m.setLineDash(Hl=g)}function rc(u,p,g,b){p!=Xo&&(m.fillStyle=Xo=p),u!=Vl&&(m.font=Vl=u),
+g!=Ul&&(m.textAlign=Ul=g),b!=Jl&&(m.textBaseline=Jl=b)}function Gl(u,p,g,b,_=0){if(b.length>0&&u.auto(o,Ds)&&(p==null||p.min==null)){let v=Ee(gt,0),T=Ee(bt,b.length-1),P=g.min==null?yb(b,v,T,_,u.distr==
+3):[g.min,g.max];u.min=kn(u.min,g.min=P[0]),u.max=Wt(u.max,g.max=P[1])}}let lc={min:null,max:null};function c$(){for(let b in S){let _=S[b];K[b]==null&&(_.min==null||K[q]!=null&&_.auto(o,Ds))&&(K[b]=lc)}
+for(let b in S){let _=S[b];K[b]==null&&_.from!=null&&K[_.from]!=null&&(K[b]=lc)}K[q]!=null&&es(!0);let u={};for(let b in K){let _=K[b];if(_!=null){let v=u[b]=Ss(S[b],Cb);if(_.min!=null)dt(v,_);else if(b!=
+q||s==2)if(Ot==0&&v.from==null){let T=v.range(o,null,null,b);v.min=T[0],v.max=T[1]}else v.min=He,v.max=-He}}if(Ot>0){x.forEach((b,_)=>{if(s==1){let v=b.scale,T=K[v];if(T==null)return;let P=u[v];if(_==
+0){let A=P.range(o,P.min,P.max,v);P.min=A[0],P.max=A[1],gt=vn(P.min,t[0]),bt=vn(P.max,t[0]),bt-gt>1&&(t[0][gt]<P.min&&gt++,t[0][bt]>P.max&&bt--),b.min=$n[gt],b.max=$n[bt]}else b.show&&b.auto&&Gl(P,T,b,
+t[_],b.sorted);b.idxs[0]=gt,b.idxs[1]=bt}else if(_>0&&b.show&&b.auto){let[v,T]=b.facets,P=v.scale,A=T.scale,[F,I]=t[_],z=u[P],re=u[A];z!=null&&Gl(z,K[P],v,F,v.sorted),re!=null&&Gl(re,K[A],T,I,T.sorted),
+b.min=T.min,b.max=T.max}});for(let b in u){let _=u[b],v=K[b];if(_.from==null&&(v==null||v.min==null)){let T=_.range(o,_.min==He?null:_.min,_.max==-He?null:_.max,b);_.min=T[0],_.max=T[1]}}}for(let b in u){
+let _=u[b];if(_.from!=null){let v=u[_.from];if(v.min==null)_.min=_.max=null;else{let T=_.range(o,v.min,v.max,b);_.min=T[0],_.max=T[1]}}}let p={},g=!1;for(let b in u){let _=u[b],v=S[b];if(v.min!=_.min||
+v.max!=_.max){v.min=_.min,v.max=_.max;let T=v.distr;v._min=T==3?Gn(v.min):T==4?ci(v.min,v.asinh):T==100?v.fwd(v.min):v.min,v._max=T==3?Gn(v.max):T==4?ci(v.max,v.asinh):T==100?v.fwd(v.max):v.max,p[b]=g=
+!0}}if(g){x.forEach((b,_)=>{s==2?_>0&&p.y&&(b._paths=null):p[b.scale]&&(b._paths=null)});for(let b in p)Go=!0,yt("setScale",b);At&&J.left>=0&&(_o=rn=!0)}for(let b in K)K[b]=null}function u$(u){let p=gi(
+gt-1,0,Ot-1),g=gi(bt+1,0,Ot-1);for(;u[p]==null&&p>0;)p--;for(;u[g]==null&&g<Ot-1;)g++;return[p,g]}function f$(){if(Ot>0){let u=x.some(p=>p._focus)&&jt!=Tn.alpha;u&&(m.globalAlpha=jt=Tn.alpha),x.forEach(
+(p,g)=>{if(g>0&&p.show&&(ac(g,!1),ac(g,!0),p._paths==null)){let b=jt;jt!=p.alpha&&(m.globalAlpha=jt=p.alpha);let _=s==2?[0,t[g][0].length-1]:u$(t[g]);p._paths=p.paths(o,g,_[0],_[1]),jt!=b&&(m.globalAlpha=
+jt=b)}}),x.forEach((p,g)=>{if(g>0&&p.show){let b=jt;jt!=p.alpha&&(m.globalAlpha=jt=p.alpha),p._paths!=null&&ic(g,!1);{let _=p._paths!=null?p._paths.gaps:null,v=p.points.show(o,g,gt,bt,_),T=p.points.filter(
+o,g,v,_);(v||T)&&(p.points._paths=p.points.paths(o,g,gt,bt,T),ic(g,!0))}jt!=b&&(m.globalAlpha=jt=b),yt("drawSeries",g)}}),u&&(m.globalAlpha=jt=1)}}function ac(u,p){let g=p?x[u].points:x[u];g._stroke=g.
+stroke(o,u),g._fill=g.fill(o,u)}function ic(u,p){let g=p?x[u].points:x[u],{stroke:b,fill:_,clip:v,flags:T,_stroke:P=g._stroke,_fill:A=g._fill,_width:F=g.width}=g._paths;F=je(F*Re,3);let I=null,z=F%2/2;
+p&&A==null&&(A=F>0?"#fff":P);let re=g.pxAlign==1&&z>0;if(re&&m.translate(z,z),!p){let Ae=Jt-F/2,Ce=sn-F/2,we=Ht+F,ee=mn+F;I=new Path2D,I.rect(Ae,Ce,we,ee)}p?Ql(P,F,g.dash,g.cap,A,b,_,T,v):d$(u,P,F,g.dash,
+g.cap,A,b,_,T,I,v),re&&m.translate(-z,-z)}function d$(u,p,g,b,_,v,T,P,A,F,I){let z=!1;A!=0&&V.forEach((re,Ae)=>{if(re.series[0]==u){let Ce=x[re.series[1]],we=t[re.series[1]],ee=(Ce._paths||mr).band;po(
+ee)&&(ee=re.dir==1?ee[0]:ee[1]);let G,Ke=null;Ce.show&&ee&&kb(we,gt,bt)?(Ke=re.fill(o,Ae)||v,G=Ce._paths.clip):ee=null,Ql(p,g,b,_,Ke,T,P,A,F,I,G,ee),z=!0}}),z||Ql(p,g,b,_,v,T,P,A,F,I)}let cc=Ts|wi;function Ql(u,p,g,b,_,v,T,P,A,F,I,z){
+sc(u,p,g,b,_),(A||F||z)&&(m.save(),A&&m.clip(A),F&&m.clip(F)),z?(P&cc)==cc?(m.clip(z),I&&m.clip(I),kr(_,T),vr(u,v,p)):P&wi?(kr(_,T),m.clip(z),vr(u,v,p)):P&Ts&&(m.save(),m.clip(z),I&&m.clip(I),kr(_,T),
+m.restore(),vr(u,v,p)):(kr(_,T),vr(u,v,p)),(A||F||z)&&m.restore()}function vr(u,p,g){g>0&&(p instanceof Map?p.forEach((b,_)=>{m.strokeStyle=yr=_,m.stroke(b)}):p!=null&&u&&m.stroke(p))}function kr(u,p){
+p instanceof Map?p.forEach((g,b)=>{m.fillStyle=Xo=b,m.fill(g)}):p!=null&&u&&m.fill(p)}function p$(u,p,g,b){let _=C[u],v;if(b<=0)v=[0,0];else{let T=_._space=_.space(o,u,p,g,b),P=_._incrs=_.incrs(o,u,p,
+g,b,T);v=z0(p,g,P,b,T)}return _._found=v}function Kl(u,p,g,b,_,v,T,P,A,F){let I=T%2/2;y==1&&m.translate(I,I),sc(P,T,A,F,P),m.beginPath();let z,re,Ae,Ce,we=_+(b==0||b==3?-v:v);g==0?(re=_,Ce=we):(z=_,Ae=
+we);for(let ee=0;ee<u.length;ee++)p[ee]!=null&&(g==0?z=Ae=u[ee]:re=Ce=u[ee],m.moveTo(z,re),m.lineTo(Ae,Ce));m.stroke(),y==1&&m.translate(-I,-I)}function m$(u){let p=!0;return C.forEach((g,b)=>{if(!g.show)
+return;let _=S[g.scale];if(_.min==null){g._show&&(p=!1,g._show=!1,es(!1));return}else g._show||(p=!1,g._show=!0,es(!1));let v=g.side,T=v%2,{min:P,max:A}=_,[F,I]=p$(b,P,A,T==0?pe:H);if(I==0)return;let z=_.
+distr==2,re=g._splits=g.splits(o,b,P,A,F,I,z),Ae=_.distr==2?re.map(G=>$n[G]):re,Ce=_.distr==2?$n[re[1]]-$n[re[0]]:F,we=g._values=g.values(o,g.filter(o,Ae,b,I,Ce),b,I,Ce);g._rotate=v==2?g.rotate(o,we,b,
+I):0;let ee=g._size;g._size=dn(g.size(o,we,b,u)),ee!=null&&g._size!=ee&&(p=!1)}),p}function $$(u){let p=!0;return nc.forEach((g,b)=>{let _=g(o,b,yo,u);_!=eo[b]&&(p=!1),eo[b]=_}),p}function h$(){for(let u=0;u<
+C.length;u++){let p=C[u];if(!p.show||!p._show)continue;let g=p.side,b=g%2,_,v,T=p.stroke(o,u),P=g==0||g==3?-1:1,[A,F]=p._found;if(p.label!=null){let qt=p.labelGap*P,Kt=$t((p._lpos+qt)*Re);rc(p.labelFont[0],
+T,"center",g==2?"top":ad),m.save(),b==1?(_=v=0,m.translate(Kt,$t(sn+mn/2)),m.rotate((g==3?-$l:$l)/2)):(_=$t(Jt+Ht/2),v=Kt);let xo=Kd(p.label)?p.label(o,u,A,F):p.label;m.fillText(xo,_,v),m.restore()}if(F==
+0)continue;let I=S[p.scale],z=b==0?Ht:mn,re=b==0?Jt:sn,Ae=p._splits,Ce=I.distr==2?Ae.map(qt=>$n[qt]):Ae,we=I.distr==2?$n[Ae[1]]-$n[Ae[0]]:A,ee=p.ticks,G=p.border,Ke=ee.show?ee.size:0,ct=$t(Ke*Re),vt=$t(
+(p.alignTo==2?p._size-Ke-p.gap:p.gap)*Re),De=p._rotate*-$l/180,ut=k(p._pos*Re),Gt=(ct+vt)*P,Lt=ut+Gt;v=b==0?Lt:0,_=b==1?Lt:0;let an=p.font[0],hn=p.align==1?ws:p.align==2?li:De>0?ws:De<0?li:b==0?"cente\
+r":g==3?li:ws,Pn=De||b==1?"middle":g==2?"top":ad;rc(an,T,hn,Pn);let Qt=p.font[1]*p.lineGap,cn=Ae.map(qt=>k(i(qt,I,z,re))),gn=p._values;for(let qt=0;qt<gn.length;qt++){let Kt=gn[qt];if(Kt!=null){b==0?_=
+cn[qt]:v=cn[qt],Kt=""+Kt;let xo=Kt.indexOf(`
+`)==-1?[Kt]:Kt.split(/\n/gm);for(let Ft=0;Ft<xo.length;Ft++){let Mc=xo[Ft];De?(m.save(),m.translate(_,v+Ft*Qt),m.rotate(De),m.fillText(Mc,0,0),m.restore()):m.fillText(Mc,_,v+Ft*Qt)}}}ee.show&&Kl(cn,ee.
+filter(o,Ce,u,F,we),b,g,ut,ct,je(ee.width*Re,3),ee.stroke(o,u),ee.dash,ee.cap);let Cn=p.grid;Cn.show&&Kl(cn,Cn.filter(o,Ce,u,F,we),b,b==0?2:1,b==0?sn:Jt,b==0?mn:Ht,je(Cn.width*Re,3),Cn.stroke(o,u),Cn.
+dash,Cn.cap),G.show&&Kl([ut],[1],b==0?1:0,b==0?1:2,b==1?sn:Jt,b==1?mn:Ht,je(G.width*Re,3),G.stroke(o,u),G.dash,G.cap)}yt("drawAxes")}function es(u){x.forEach((p,g)=>{g>0&&(p._paths=null,u&&(s==1?(p.min=
+null,p.max=null):p.facets.forEach(b=>{b.min=null,b.max=null})))})}let xr=!1,Yl=!1,Is=[];function g$(){Yl=!1;for(let u=0;u<Is.length;u++)yt(...Is[u]);Is.length=0}function ts(){xr||(Fb(uc),xr=!0)}function b$(u,p=!1){
+xr=!0,Yl=p,u(o),uc(),p&&Is.length>0&&queueMicrotask(g$)}o.batch=b$;function uc(){if(Dl&&(c$(),Dl=!1),Go&&(n$(),Go=!1),br){if(Ze($,ws,ze),Ze($,"top",mt),Ze($,ur,pe),Ze($,fr,H),Ze(w,ws,ze),Ze(w,"top",mt),
+Ze(w,ur,pe),Ze(w,fr,H),Ze(h,ur,Wn),Ze(h,fr,ho),d.width=$t(Wn*Re),d.height=$t(ho*Re),C.forEach(({_el:u,_show:p,_size:g,_pos:b,side:_})=>{if(u!=null)if(p){let v=_===3||_===0?g:0,T=_%2==1;Ze(u,T?"left":"\
+top",b-v),Ze(u,T?"width":"height",g),Ze(u,T?"top":"left",T?mt:ze),Ze(u,T?"height":"width",T?H:pe),$i(u,Wo)}else en(u,Wo)}),yr=Xo=Bl=jl=zl=Vl=Ul=Jl=Hl=null,jt=1,Hs(!0),ze!=Jo||mt!=go||pe!=Sn||H!=bo){es(
+!1);let u=pe/Sn,p=H/bo;if(At&&!_o&&J.left>=0){J.left*=u,J.top*=p,ns&&Fn(ns,$t(J.left),0,pe,H),os&&Fn(os,0,$t(J.top),pe,H);for(let g=0;g<ln.length;g++){let b=ln[g];b!=null&&(Yo[g]*=u,Zo[g]*=p,Fn(b,dn(Yo[g]),
+dn(Zo[g]),pe,H))}}if(Qe.show&&!_r&&Qe.left>=0&&Qe.width>0){Qe.left*=u,Qe.width*=u,Qe.top*=p,Qe.height*=p;for(let g in oa)Ze(ls,g,Qe[g])}Jo=ze,go=mt,Sn=pe,bo=H}yt("setSize"),br=!1}Wn>0&&ho>0&&(m.clearRect(
+0,0,d.width,d.height),yt("drawClear"),Y.forEach(u=>u()),yt("draw")),Qe.show&&_r&&(Sr(Qe),_r=!1),At&&_o&&(ko(null,!0,!1),_o=!1),he.show&&he.live&&rn&&(ta(),rn=!1),c||(c=!0,o.status=1,yt("ready")),Ds=!1,
+xr=!1}o.redraw=(u,p)=>{Go=p||!1,u!==!1?no(q,R.min,R.max):ts()};function Zl(u,p){let g=S[u];if(g.from==null){if(Ot==0){let b=g.range(o,p.min,p.max,u);p.min=b[0],p.max=b[1]}if(p.min>p.max){let b=p.min;p.
+min=p.max,p.max=b}if(Ot>1&&p.min!=null&&p.max!=null&&p.max-p.min<1e-16)return;u==q&&g.distr==2&&Ot>0&&(p.min=vn(p.min,t[0]),p.max=vn(p.max,t[0]),p.min==p.max&&p.max++),K[u]=p,Dl=!0,ts()}}o.setScale=Zl;
+let Xl,ea,ns,os,fc,dc,ss,rs,pc,mc,Ge,tt,to=!1,Mt=J.drag,_t=Mt.x,wt=Mt.y;At&&(J.x&&(Xl=fn(ab,w)),J.y&&(ea=fn(ib,w)),R.ori==0?(ns=Xl,os=ea):(ns=ea,os=Xl),Ge=J.left,tt=J.top);let Qe=o.select=dt({show:!0,
+over:!0,left:0,width:0,top:0,height:0},e.select),ls=Qe.show?fn(lb,Qe.over?w:$):null;function Sr(u,p){if(Qe.show){for(let g in u)Qe[g]=u[g],g in oa&&Ze(ls,g,u[g]);p!==!1&&yt("setSelect")}}o.setSelect=Sr;
+function _$(u){if(x[u].show)pt&&$i(st[u],Wo);else if(pt&&en(st[u],Wo),At){let g=Ko?ln[0]:ln[u];g!=null&&Fn(g,-10,-10,pe,H)}}function no(u,p,g){Zl(u,{min:p,max:g})}function On(u,p,g,b){p.focus!=null&&x$(
+u),p.show!=null&&x.forEach((_,v)=>{v>0&&(u==v||u==null)&&(_.show=p.show,_$(v),s==2?(no(_.facets[0].scale,null,null),no(_.facets[1].scale,null,null)):no(_.scale,null,null),ts())}),g!==!1&&yt("setSeries",
+u,p),b&&js("setSeries",o,u,p)}o.setSeries=On;function w$(u,p){dt(V[u],p)}function y$(u,p){u.fill=ve(u.fill||null),u.dir=Ee(u.dir,-1),p=p??V.length,V.splice(p,0,u)}function v$(u){u==null?V.length=0:V.splice(
+u,1)}o.addBand=y$,o.setBand=w$,o.delBand=v$;function k$(u,p){x[u].alpha=p,At&&ln[u]!=null&&(ln[u].style.opacity=p),pt&&st[u]&&(st[u].style.opacity=p)}let Bn,oo,vo,as={focus:!0};function x$(u){if(u!=vo){
+let p=u==null,g=Tn.alpha!=1;x.forEach((b,_)=>{if(s==1||_>0){let v=p||_==0||_==u;b._focus=p?null:v,g&&k$(_,v?1:Tn.alpha)}}),vo=u,g&&ts()}}pt&&Qo&&Rt(fd,Le,u=>{J._lock||(wo(u),vo!=null&&On(null,as,!0,ft.
+setSeries))});function Mn(u,p,g){let b=S[p];g&&(u=u/Re-(b.ori==1?mt:ze));let _=pe;b.ori==1&&(_=H,u=_-u),b.dir==-1&&(u=_-u);let v=b._min,T=b._max,P=u/_,A=v+(T-v)*P,F=b.distr;return F==3?ks(10,A):F==4?Sb(
+A,b.asinh):F==100?b.bwd(A):A}function S$(u,p){let g=Mn(u,q,p);return vn(g,t[0],gt,bt)}o.valToIdx=u=>vn(u,t[0]),o.posToIdx=S$,o.posToVal=Mn,o.valToPos=(u,p,g)=>S[p].ori==0?r(u,S[p],g?Ht:pe,g?Jt:0):a(u,
+S[p],g?mn:H,g?sn:0),o.setCursor=(u,p,g)=>{Ge=u.left,tt=u.top,ko(null,p,g)};function $c(u,p){Ze(ls,ws,Qe.left=u),Ze(ls,ur,Qe.width=p)}function hc(u,p){Ze(ls,"top",Qe.top=u),Ze(ls,fr,Qe.height=p)}let Ws=R.
+ori==0?$c:hc,Bs=R.ori==1?$c:hc;function T$(){if(pt&&he.live)for(let u=s==2?1:0;u<x.length;u++){if(u==0&&on)continue;let p=he.values[u],g=0;for(let b in p)xn[u][g++].firstChild.nodeValue=p[b]}}function ta(u,p){
+if(u!=null&&(u.idxs?u.idxs.forEach((g,b)=>{Fe[b]=g}):Pb(u.idx)||Fe.fill(u.idx),he.idx=Fe[0]),pt&&he.live){for(let g=0;g<x.length;g++)(g>0||s==1&&!on)&&O$(g,Fe[g]);T$()}rn=!1,p!==!1&&yt("setLegend")}o.
+setLegend=ta;function O$(u,p){let g=x[u],b=u==0&&X==2?$n:t[u],_;on?_=g.values(o,u,p)??Xn:(_=g.value(o,p==null?null:b[p],u,p),_=_==null?Xn:{_}),he.values[u]=_}function ko(u,p,g){pc=Ge,mc=tt,[Ge,tt]=J.move(
+o,Ge,tt),J.left=Ge,J.top=tt,At&&(ns&&Fn(ns,$t(Ge),0,pe,H),os&&Fn(os,0,$t(tt),pe,H));let b,_=gt>bt;Bn=He,oo=null;let v=R.ori==0?pe:H,T=R.ori==1?pe:H;if(Ge<0||Ot==0||_){b=J.idx=null;for(let P=0;P<x.length;P++){
+let A=ln[P];A!=null&&Fn(A,-10,-10,pe,H)}Qo&&On(null,as,!0,u==null&&ft.setSeries),he.live&&(Fe.fill(b),rn=!0)}else{let P,A,F;s==1&&(P=R.ori==0?Ge:tt,A=Mn(P,q),b=J.idx=vn(A,t[0],gt,bt),F=D(t[0][b],R,v,0));
+let I=-10,z=-10,re=0,Ae=0,Ce=!0,we="",ee="";for(let G=s==2?1:0;G<x.length;G++){let Ke=x[G],ct=Fe[G],vt=ct==null?null:s==1?t[G][ct]:t[G][1][ct],De=J.dataIdx(o,G,b,A),ut=De==null?null:s==1?t[G][De]:t[G][1][De];
+if(rn=rn||ut!=vt||De!=ct,Fe[G]=De,G>0&&Ke.show){let Gt=De==null?-10:De==b?F:D(s==1?t[0][De]:t[G][0][De],R,v,0),Lt=ut==null?-10:te(ut,s==1?S[Ke.scale]:S[Ke.facets[1].scale],T,0);if(Qo&&ut!=null){let an=R.
+ori==1?Ge:tt,hn=ht(Tn.dist(o,G,De,Lt,an));if(hn<Bn){let Pn=Tn.bias;if(Pn!=0){let Qt=Mn(an,Ke.scale),cn=ut>=0?1:-1,gn=Qt>=0?1:-1;gn==cn&&(gn==1?Pn==1?ut>=Qt:ut<=Qt:Pn==1?ut<=Qt:ut>=Qt)&&(Bn=hn,oo=G)}else
+Bn=hn,oo=G}}if(rn||Ko){let an,hn;R.ori==0?(an=Gt,hn=Lt):(an=Lt,hn=Gt);let Pn,Qt,cn,gn,Cn,qt,Kt=!0,xo=Pt.bbox;if(xo!=null){Kt=!1;let Ft=xo(o,G);cn=Ft.left,gn=Ft.top,Pn=Ft.width,Qt=Ft.height}else cn=an,
+gn=hn,Pn=Qt=Pt.size(o,G);if(qt=Pt.fill(o,G),Cn=Pt.stroke(o,G),Ko)G==oo&&Bn<=Tn.prox&&(I=cn,z=gn,re=Pn,Ae=Qt,Ce=Kt,we=qt,ee=Cn);else{let Ft=ln[G];Ft!=null&&(Yo[G]=cn,Zo[G]=gn,bd(Ft,Pn,Qt,Kt),hd(Ft,qt,Cn),
+Fn(Ft,dn(cn),dn(gn),pe,H))}}}}if(Ko){let G=Tn.prox,Ke=vo==null?Bn<=G:Bn>G||oo!=vo;if(rn||Ke){let ct=ln[0];ct!=null&&(Yo[0]=I,Zo[0]=z,bd(ct,re,Ae,Ce),hd(ct,we,ee),Fn(ct,dn(I),dn(z),pe,H))}}}if(Qe.show&&
+to)if(u!=null){let[P,A]=ft.scales,[F,I]=ft.match,[z,re]=u.cursor.sync.scales,Ae=u.cursor.drag;if(_t=Ae._x,wt=Ae._y,_t||wt){let{left:Ce,top:we,width:ee,height:G}=u.select,Ke=u.scales[z].ori,ct=u.posToVal,
+vt,De,ut,Gt,Lt,an=P!=null&&F(P,z),hn=A!=null&&I(A,re);an&&_t?(Ke==0?(vt=Ce,De=ee):(vt=we,De=G),ut=S[P],Gt=D(ct(vt,z),ut,v,0),Lt=D(ct(vt+De,z),ut,v,0),Ws(kn(Gt,Lt),ht(Lt-Gt))):Ws(0,v),hn&&wt?(Ke==1?(vt=
+Ce,De=ee):(vt=we,De=G),ut=S[A],Gt=te(ct(vt,re),ut,T,0),Lt=te(ct(vt+De,re),ut,T,0),Bs(kn(Gt,Lt),ht(Lt-Gt))):Bs(0,T)}else sa()}else{let P=ht(pc-fc),A=ht(mc-dc);if(R.ori==1){let re=P;P=A,A=re}_t=Mt.x&&P>=
+Mt.dist,wt=Mt.y&&A>=Mt.dist;let F=Mt.uni;F!=null?_t&&wt&&(_t=P>=F,wt=A>=F,!_t&&!wt&&(A>P?wt=!0:_t=!0)):Mt.x&&Mt.y&&(_t||wt)&&(_t=wt=!0);let I,z;_t&&(R.ori==0?(I=ss,z=Ge):(I=rs,z=tt),Ws(kn(I,z),ht(z-I)),
+wt||Bs(0,T)),wt&&(R.ori==1?(I=ss,z=Ge):(I=rs,z=tt),Bs(kn(I,z),ht(z-I)),_t||Ws(0,v)),!_t&&!wt&&(Ws(0,0),Bs(0,0))}if(Mt._x=_t,Mt._y=wt,u==null){if(g){if(Oc!=null){let[P,A]=ft.scales;ft.values[0]=P!=null?
+Mn(R.ori==0?Ge:tt,P):null,ft.values[1]=A!=null?Mn(R.ori==1?Ge:tt,A):null}js(ai,o,Ge,tt,pe,H,b)}if(Qo){let P=g&&ft.setSeries,A=Tn.prox;vo==null?Bn<=A&&On(oo,as,!0,P):Bn>A?On(null,as,!0,P):oo!=vo&&On(oo,
+as,!0,P)}}rn&&(he.idx=b,ta()),p!==!1&&yt("setCursor")}let so=null;Object.defineProperty(o,"rect",{get(){return so==null&&Hs(!1),so}});function Hs(u=!1){u?so=null:(so=w.getBoundingClientRect(),yt("sync\
+Rect",so))}function gc(u,p,g,b,_,v,T){J._lock||to&&u!=null&&u.movementX==0&&u.movementY==0||(na(u,p,g,b,_,v,T,!1,u!=null),u!=null?ko(null,!0,!0):ko(p,!0,!1))}function na(u,p,g,b,_,v,T,P,A){if(so==null&&
+Hs(!1),wo(u),u!=null)g=u.clientX-so.left,b=u.clientY-so.top;else{if(g<0||b<0){Ge=-10,tt=-10;return}let[F,I]=ft.scales,z=p.cursor.sync,[re,Ae]=z.values,[Ce,we]=z.scales,[ee,G]=ft.match,Ke=p.axes[0].side%
+2==1,ct=R.ori==0?pe:H,vt=R.ori==1?pe:H,De=Ke?v:_,ut=Ke?_:v,Gt=Ke?b:g,Lt=Ke?g:b;if(Ce!=null?g=ee(F,Ce)?i(re,S[F],ct,0):-10:g=ct*(Gt/De),we!=null?b=G(I,we)?i(Ae,S[I],vt,0):-10:b=vt*(Lt/ut),R.ori==1){let an=g;
+g=b,b=an}}A&&(p==null||p.cursor.event.type==ai)&&((g<=1||g>=pe-1)&&(g=Do(g,pe)),(b<=1||b>=H-1)&&(b=Do(b,H))),P?(fc=g,dc=b,[ss,rs]=J.move(o,g,b)):(Ge=g,tt=b)}let oa={width:0,height:0,left:0,top:0};function sa(){
+Sr(oa,!1)}let bc,_c,wc,yc;function vc(u,p,g,b,_,v,T){to=!0,_t=wt=Mt._x=Mt._y=!1,na(u,p,g,b,_,v,T,!0,!1),u!=null&&(Rt(ii,pi,kc,!1),js(cd,o,ss,rs,pe,H,null));let{left:P,top:A,width:F,height:I}=Qe;bc=P,_c=
+A,wc=F,yc=I}function kc(u,p,g,b,_,v,T){to=Mt._x=Mt._y=!1,na(u,p,g,b,_,v,T,!1,!0);let{left:P,top:A,width:F,height:I}=Qe,z=F>0||I>0,re=bc!=P||_c!=A||wc!=F||yc!=I;if(z&&re&&Sr(Qe),Mt.setScale&&z&&re){let Ae=P,
+Ce=F,we=A,ee=I;if(R.ori==1&&(Ae=A,Ce=I,we=P,ee=F),_t&&no(q,Mn(Ae,q),Mn(Ae+Ce,q)),wt)for(let G in S){let Ke=S[G];G!=q&&Ke.from==null&&Ke.min!=He&&no(G,Mn(we+ee,G),Mn(we,G))}sa()}else J.lock&&(J._lock=!J.
+_lock,ko(p,!0,u!=null));u!=null&&(Uo(ii,pi),js(ii,o,Ge,tt,pe,H,null))}function M$(u,p,g,b,_,v,T){if(J._lock)return;wo(u);let P=to;if(to){let A=!0,F=!0,I=10,z,re;R.ori==0?(z=_t,re=wt):(z=wt,re=_t),z&&re&&
+(A=Ge<=I||Ge>=pe-I,F=tt<=I||tt>=H-I),z&&A&&(Ge=Ge<ss?0:pe),re&&F&&(tt=tt<rs?0:H),ko(null,!0,!0),to=!1}Ge=-10,tt=-10,Fe.fill(null),ko(null,!0,!0),P&&(to=P)}function xc(u,p,g,b,_,v,T){J._lock||(wo(u),Wl(),
+sa(),u!=null&&js(dd,o,Ge,tt,pe,H,null))}function Sc(){C.forEach(V0),Il(o.width,o.height,!0)}Bo(hl,vs,Sc);let is={};is.mousedown=vc,is.mousemove=gc,is.mouseup=kc,is.dblclick=xc,is.setSeries=(u,p,g,b)=>{
+let _=ft.match[2];g=_(o,p,g),g!=-1&&On(g,b,!0,!1)},At&&(Rt(cd,w,vc),Rt(ai,w,gc),Rt(ud,w,u=>{wo(u),Hs(!1)}),Rt(fd,w,M$),Rt(dd,w,xc),yi.add(o),o.syncRect=Hs);let Tr=o.hooks=e.hooks||{};function yt(u,p,g){
+Yl?Is.push([u,p,g]):u in Tr&&Tr[u].forEach(b=>{b.call(null,o,p,g)})}(e.plugins||[]).forEach(u=>{for(let p in u.hooks)Tr[p]=(Tr[p]||[]).concat(u.hooks[p])});let Tc=(u,p,g)=>g,ft=dt({key:null,setSeries:!1,
+filters:{pub:kd,sub:kd},scales:[q,x[1]?x[1].scale:null],match:[xd,xd,Tc],values:[null,null]},J.sync);ft.match.length==2&&ft.match.push(Tc),J.sync=ft;let Oc=ft.key,ra=wp(Oc);function js(u,p,g,b,_,v,T){
+ft.filters.pub(u,p,g,b,_,v,T)&&ra.pub(u,p,g,b,_,v,T)}ra.sub(o);function P$(u,p,g,b,_,v,T){ft.filters.sub(u,p,g,b,_,v,T)&&is[u](null,p,g,b,_,v,T)}o.pub=P$;function C$(){ra.unsub(o),yi.delete(o),$o.clear(),
+hi(hl,vs,Sc),f.remove(),Le?.remove(),yt("destroy")}o.destroy=C$;function la(){yt("init",e,t),oc(t||e.data,!1),K[q]?Zl(q,K[q]):Wl(),_r=Qe.show&&(Qe.width>0||Qe.height>0),_o=rn=!0,Il(e.width,e.height)}return x.
+forEach(tc),C.forEach(i$),n?n instanceof HTMLElement?(n.appendChild(f),la()):n(o,la):la(),o}Tt.assign=dt;Tt.fmtNum=Mi;Tt.rangeNum=gl;Tt.rangeLog=wl;Tt.rangeAsinh=Ti;Tt.orient=jo;Tt.pxRatio=Re;Tt.join=
+qb;Tt.fmtDate=Ci,Tt.tzDate=Jb;Tt.sync=wp;{Tt.addGap=P0,Tt.clipGaps=kl;let e=Tt.paths={points:Tp};e.linear=Mp,e.stepped=E0,e.bars=A0,e.spline=L0}var Ep=150,Cs=[.001,.01,.1,1,10,60,600,3600,21600,86400,604800],Ns=e=>getComputedStyle(document.documentElement).getPropertyValue(`--${e}`).trim();function Dn(e){let{title:t,times:n,lines:o,format:s,log:r}=e,
+a=ue(null),i=ue(void 0),c=ue(e),[f,d]=j(null);c.current=e,xe(()=>{let h=a.current,$=new Tt({...U0(()=>c.current,d),width:h.clientWidth,height:Ep},[[]],h);i.current=$;let w=new ResizeObserver(()=>$.setSize(
+{width:h.clientWidth,height:Ep})),y=()=>$.redraw(!1,!0);return w.observe(h),addEventListener("theme",y),document.fonts.ready.then(y),()=>{w.disconnect(),removeEventListener("theme",y),$.destroy()}},[]),
+xe(()=>{let h=o.map(({values:$})=>r?$.map(w=>w===null?w:Math.max(w,Cs[0])):$);i.current?.setData([n,...h])},[n]);let m=({values:h})=>(f===null?h.findLast($=>$!==null):h[f])??null;return l`<section class="card plot">
 		<header>
 			<h2>${t}</h2>
-			<div class="aside">${f!==null&&n[f]?Se(n[f]):Dr()}</div>
+			<div class="aside">${f!==null&&n[f]?Se(n[f]):Ir()}</div>
 		</header>
 		<div class="legend">
-			${o.map($=>l`
-				<span class="key ${$.colour}">${$.label} <b>${s(m($))}</b></span>
+			${o.map(h=>l`
+				<span class="key ${h.colour}">${h.label} <b>${s(m(h))}</b></span>
 			`)}
 		</div>
 		<div class="canvas" ref=${a} role="img" aria-label="${t}, over time"></div>
-	</section>`}function D0(e,t){let{lines:n,log:o,tick:s}=e(),r={stroke:()=>Ps("muted"),font:"11px Inter, sans-serif",ticks:{show:!1}};return{legend:{show:!1},padding:[12,16,0,0],cursor:{y:!1,drag:{x:!1},
-sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,f)=>{let d=Math.min(Cs.findLastIndex($=>$<=(c??.01)),Cs.length-2),m=Cs.find(($,h)=>h>d&&$>=(f??1))??f;return[Cs[Math.max(d,0)],m]}}:{
-range:(i,c,f)=>[0,Math.max((f??0)*1.1,4)]}},axes:[{...r,size:26,space:70,grid:{show:!1},values:(i,c,f,d,m)=>c.map($=>m>=86400||Gs($)==="00:00"?nu($):Gs($))},{...r,size:60,space:28,grid:{stroke:()=>Ps(
-"line"),width:1},values:(i,c)=>c.map(f=>f===null?"":s(f)),...o&&{splits:(i,c,f,d)=>Cs.filter(m=>m>=f&&m<=d),filter:(i,c)=>c}}],series:[{},...n.map(i=>({width:1.5,stroke:()=>Ps(i.colour),dash:i.dashed?
-[4,4]:void 0,fill:i.filled?()=>`${Ps(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>Ps(i.colour),filter:I0}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>W0(i,e().marks)]}}}function I0(e,t){
-let n=Array.from(e.data[t]??[]);return n.flatMap((o,s)=>o!==null&&(n[s-1]??n[s+1]??null)===null?[s]:[])}function W0(e,t){let{ctx:n,bbox:o}=e,s=Tt.pxRatio;n.save(),n.strokeStyle=n.fillStyle=Ps("muted"),
+	</section>`}function U0(e,t){let{lines:n,log:o,tick:s}=e(),r={stroke:()=>Ns("muted"),font:"11px Inter, sans-serif",ticks:{show:!1}};return{legend:{show:!1},padding:[12,16,0,0],cursor:{y:!1,drag:{x:!1},
+sync:{key:"time"},points:{size:6}},scales:{y:o?{distr:3,range:(i,c,f)=>{let d=Math.min(Cs.findLastIndex(h=>h<=(c??.01)),Cs.length-2),m=Cs.find((h,$)=>$>d&&h>=(f??1))??f;return[Cs[Math.max(d,0)],m]}}:{
+range:(i,c,f)=>[0,Math.max((f??0)*1.1,4)]}},axes:[{...r,size:26,space:70,grid:{show:!1},values:(i,c,f,d,m)=>c.map(h=>m>=86400||Qs(h)==="00:00"?au(h):Qs(h))},{...r,size:60,space:28,grid:{stroke:()=>Ns(
+"line"),width:1},values:(i,c)=>c.map(f=>f===null?"":s(f)),...o&&{splits:(i,c,f,d)=>Cs.filter(m=>m>=f&&m<=d),filter:(i,c)=>c}}],series:[{},...n.map(i=>({width:1.5,stroke:()=>Ns(i.colour),dash:i.dashed?
+[4,4]:void 0,fill:i.filled?()=>`${Ns(i.colour)}1f`:void 0,points:{show:!1,size:3,fill:()=>Ns(i.colour),filter:J0}}))],hooks:{setCursor:[i=>t(i.cursor.idx??null)],draw:[i=>G0(i,e().marks)]}}}function J0(e,t){
+let n=Array.from(e.data[t]??[]);return n.flatMap((o,s)=>o!==null&&(n[s-1]??n[s+1]??null)===null?[s]:[])}function G0(e,t){let{ctx:n,bbox:o}=e,s=Tt.pxRatio;n.save(),n.strokeStyle=n.fillStyle=Ns("muted"),
 n.lineWidth=s,n.font=`${10*s}px Inter, sans-serif`,n.textAlign="center",n.textBaseline="bottom",n.setLineDash([2*s,3*s]);let r=-1/0;for(let{at:a,kind:i}of t){let c=Math.min(Math.round(e.valToPos(a,"x",
-!0)),o.left+o.width);if(!(c>=o.left))continue;n.beginPath(),n.moveTo(c,o.top),n.lineTo(c,o.top+o.height),n.stroke();let f=Math.max(c,o.left+14*s);f-r>40*s&&n.fillText(i,r=f,o.top)}n.restore()}var Sp=[["hour","Hour"],["day","Day"],["week","Week"]];function Qn(e){return Sp.some(([t])=>t===e.range)?e.range:"hour"}function Kn({range:e}){return l`<${En} label="Time range" options=${Sp} param="range" value=${e} />`}
-function Es(e,t){return j(ae("history",{range:e,...t}),e==="hour"?Te*2:lt)}function Sl(e,t){if(!e)return null;let n=e[t].slice(-1-Math.ceil(60/e.step),-1).filter(o=>o!==null);return n.length?n.reduce(
-(o,s)=>o+s)*60/(n.length*e.step):null}var B0=30;function Ai(e,t){return Math.max(Math.min(e.findIndex(n=>n!==null)-1,t-B0),0)}function Li({from:e,step:t},n){let o=st()-(e+(n.length-1)*t),s=n.length-+(o<
-30),r=Ai(n,s),a=c=>(c??[]).slice(r,s),i=c=>a(c.map((f,d)=>f===null?f:f*60/(d===c.length-1?Math.min(o,t):t)));return{times:a(n).map((c,f)=>e+(r+f)*t),cut:a,perMinute:i}}function Tp(e){let{times:t,cut:n,
-perMinute:o}=Li(e,e.pushed);return{times:t,pushed:o(e.pushed),done:o(e.done),failed:o(e.failed),postponed:o(e.postponed),waiting:n(e.waiting),wait_p50:n(e.wait_p50),wait_p95:n(e.wait_p95),run_p50:n(e.
-run_p50),run_p95:n(e.run_p95)}}function Rs({history:e,backlog:t=!0}){let{data:n}=e,o=je(()=>n&&Tp(n),[n]);if(!n||!o)return l`<div class="plots absent"><${ne} of=${e} /></div>`;if(!n.tracked)return l`<${L}>
-			<${oe} title="No history">
+!0)),o.left+o.width);if(!(c>=o.left))continue;n.beginPath(),n.moveTo(c,o.top),n.lineTo(c,o.top+o.height),n.stroke();let f=Math.max(c,o.left+14*s);f-r>40*s&&n.fillText(i,r=f,o.top)}n.restore()}var Ap=[["hour","Hour"],["day","Day"],["week","Week"]];function Kn(e){return Ap.some(([t])=>t===e.range)?e.range:"hour"}function Yn({range:e}){return l`<${An} label="Time range" options=${Ap} param="range" value=${e} />`}
+function Es(e,t){return B(le("history",{range:e,...t}),e==="hour"?Te*2:Ue)}function Ol(e,t){if(!e)return null;let n=e[t].slice(-1-Math.ceil(60/e.step),-1).filter(o=>o!==null);return n.length?n.reduce(
+(o,s)=>o+s)*60/(n.length*e.step):null}var Q0=30;function Fi(e,t){return Math.max(Math.min(e.findIndex(n=>n!==null)-1,t-Q0),0)}function Di({from:e,step:t},n){let o=lt()-(e+(n.length-1)*t),s=n.length-+(o<
+30),r=Fi(n,s),a=c=>(c??[]).slice(r,s),i=c=>a(c.map((f,d)=>f===null?f:f*60/(d===c.length-1?Math.min(o,t):t)));return{times:a(n).map((c,f)=>e+(r+f)*t),cut:a,perMinute:i}}function Rp(e){let{times:t,cut:n,
+perMinute:o}=Di(e,e.pushed);return{times:t,pushed:o(e.pushed),done:o(e.done),failed:o(e.failed),postponed:o(e.postponed),waiting:n(e.waiting),wait_p50:n(e.wait_p50),wait_p95:n(e.wait_p95),run_p50:n(e.
+run_p50),run_p95:n(e.run_p95)}}function As({history:e,backlog:t=!0}){let{data:n}=e,o=Ve(()=>n&&Rp(n),[n]);if(!n||!o)return l`<div class="plots absent"><${ne} of=${e} /></div>`;if(!n.tracked)return l`<${L}>
+			<${se} title="No history">
 				Nothing has happened here lately, or it is not among the 200 busiest, which have a history of their own.
 			<//>
-		<//>`;let s={times:o.times,marks:n.marks,format:et,tick:Wn},r=[{label:"Pushed",colour:"faint",values:o.pushed},{label:"Completed",colour:"accent",values:o.done,filled:!0},{label:"Failed",colour:"bad",
+		<//>`;let s={times:o.times,marks:n.marks,format:nt,tick:jn},r=[{label:"Pushed",colour:"faint",values:o.pushed},{label:"Completed",colour:"accent",values:o.done,filled:!0},{label:"Failed",colour:"bad",
 values:o.failed},...o.postponed.some(Boolean)?[{label:"Postponed",colour:"warn",values:o.postponed}]:[]],a=[{label:"Ready",colour:"accent",values:o.waiting,filled:!0}];return l`<div class="plots">
-		<${Ln} key=${r.length} ...${s} title="Jobs a minute" lines=${r} />
-		${t&&l`<${Ln} ...${s} title="Ready jobs" lines=${a} />`}
-	</div>`}function Ns({history:{data:e}}){let t=je(()=>e&&Tp(e),[e]);if(!e?.tracked||!t)return null;let n={times:t.times,marks:e.marks,format:re,tick:re,log:!0},o=(s,r)=>[{label:"p95",colour:"faint",values:r},
+		<${Dn} key=${r.length} ...${s} title="Jobs a minute" lines=${r} />
+		${t&&l`<${Dn} ...${s} title="Ready jobs" lines=${a} />`}
+	</div>`}function Rs({history:{data:e}}){let t=Ve(()=>e&&Rp(e),[e]);if(!e?.tracked||!t)return null;let n={times:t.times,marks:e.marks,format:ae,tick:ae,log:!0},o=(s,r)=>[{label:"p95",colour:"faint",values:r},
 {label:"Median",colour:"accent",values:s}];return l`<div class="plots">
-		<${Ln} ...${n} title="Wait time" lines=${o(t.wait_p50,t.wait_p95)} />
-		<${Ln} ...${n} title="Run time" lines=${o(t.run_p50,t.run_p95)} />
-	</div>`}var Fi=["concurrency","rate","group_concurrency","group_rate"],Op=e=>e.endsWith("rate");function Mp(e,t){let n=e[t];return n?typeof n=="string"?n:`${M(n)} at a time${t==="group_concurrency"&&n===1?", \
-in order":""}`:"no limit"}function Cp({queue:e}){let{limits:t,configured_limits:n,override_until:o}=e,s=Fi.filter(i=>t[i]||n[i]);if(s.length===0&&!o)return null;let r=s.map(i=>[nr(i),l`<div class="limit">
-		<b>${Mp(t,i)}</b>
-		${t[i]!==n[i]&&l`<span class="muted">in place of ${Mp(n,i)}</span>`}
-		${e.waits_for===i&&l`<${ue} tone="accent">Reached<//>`}
+		<${Dn} ...${n} title="Wait time" lines=${o(t.wait_p50,t.wait_p95)} />
+		<${Dn} ...${n} title="Run time" lines=${o(t.run_p50,t.run_p95)} />
+	</div>`}var Ii=["concurrency","rate","group_concurrency","group_rate"],Lp=e=>e.endsWith("rate");function qp(e,t){let n=e[t];return n?typeof n=="string"?n:`${M(n)} at a time${t==="group_concurrency"&&n===1?", \
+in order":""}`:"no limit"}function Fp({queue:e}){let{limits:t,configured_limits:n,override_until:o}=e,s=Ii.filter(i=>t[i]||n[i]);if(s.length===0&&!o)return null;let r=s.map(i=>[or(i),l`<div class="limit">
+		<b>${qp(t,i)}</b>
+		${t[i]!==n[i]&&l`<span class="muted">in place of ${qp(n,i)}</span>`}
+		${e.waits_for===i&&l`<${fe} tone="accent">Reached<//>`}
 	</div>`]);return l`<${L} title="Limits" aside="for the whole cluster">
 		<${Zt} rows=${r} />
 		${o&&l`<footer>
-			<span>The override ends <${fe} at=${o} /></span>
-			<${tt} verb="End override" act=${async()=>(await we("DELETE",ie("queues",e.queue,"limits")),{text:`The configured limits of ${e.queue} apply again.`})} style="small" />
+			<span>The override ends <${ie} at=${o} /></span>
+			<${Je} verb="End override" act=${async()=>(await $e("DELETE",oe("queues",e.queue,"limits")),{text:`The configured limits of ${e.queue} apply again.`})} style="small" />
 		</footer>`}
-	<//>`}function Pp({queue:{queue:e,limits:t,configured_limits:n}}){let o=async r=>{let a=Fi.filter(c=>r[c]!=="").map(c=>[c,Op(c)?r[c].replace(/^0$/,""):Number(r[c])]),i=Number(r.for);return await we("\
-POST",ie("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of ${e} are changed for ${Ne(i)}.`},s=Fi.map(r=>l`<${Un} label=${nr(r)}>
+	<//>`}function Dp({queue:{queue:e,limits:t,configured_limits:n}}){let o=async r=>{let a=Ii.filter(c=>r[c]!=="").map(c=>[c,Lp(c)?r[c].replace(/^0$/,""):Number(r[c])]),i=Number(r.for);return await $e("\
+POST",oe("queues",e,"limits"),{for:i,...Object.fromEntries(a)}),`The limits of ${e} are changed for ${Oe(i)}.`},s=Ii.map(r=>l`<${wn} label=${or(r)}>
 		<input name=${r} autocomplete="off" placeholder=${n[r]||"no limit"}
-			...${Op(r)?{}:{type:"number",min:0}}
+			...${Lp(r)?{}:{type:"number",min:0}}
 			defaultValue=${t[r]===n[r]?"":String(t[r]||0)} />
-	<//>`);return l`<${co} label="Limit…" of=${e} title="Override the limits of ${e}" verb="Override"
+	<//>`);return l`<${qn} label="Limit…" of=${e} title="Override the limits of ${e}" verb="Override"
 			act=${o}>
 		<p>
 			An empty field stays as configured, and 0 lifts a limit.
 			Write a rate as <code>10/s</code>, <code>5/10s</code> or <code>100/m burst 20</code>.
 		</p>
 		<div class="fields">${s}</div>
-		<${ir} />
-	<//>`}function Ep({queue:e}){return l`<${co} label="Pause for…" of=${e} title="Pause ${e} for a time" verb="Pause" act=${async n=>(await we("POST",ie("queues",e,"pause"),{for:Number(n.for)}),`Pause\
-d ${e} for ${Ne(Number(n.for))}.`)}>
+		<${Fo} />
+	<//>`}function Ip({queue:e}){return l`<${qn} label="Pause for…" of=${e} title="Pause ${e} for a time" verb="Pause" act=${async n=>(await $e("POST",oe("queues",e,"pause"),{for:Number(n.for)}),`Pause\
+d ${e} for ${Oe(Number(n.for))}.`)}>
 		<p>What runs now will finish. The queue resumes by itself.</p>
-		<${ir} />
-	<//>`}function Rp({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${fe} at=${o} /></span>`}var H0=10;function Tl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Np({params:e,overview:t}){let n=[["load","Fullest"],["wa\
-it","Oldest wait"],["name","A to Z"]],o=n.some(([f])=>f===e.order)?e.order:"load",s=Pt(e),r=j(ae("queues",{match:e.match,order:o,limit:at,offset:s||""}),$e),a=j("history/queues?range=hour",lt),{data:i}=r,
-c=e.match?l`<${oe} title="No queue has such a name">Try a shorter part of it.<//>`:l`<${qi} />`;return l`<${ge} title="Queues">
-			<${St} label="Find a queue" value=${e.match} />
-			<${En} label="Order" param="order" value=${o} options=${n} />
+		<${Fo} />
+	<//>`}function Wp({queue:{paused:e,paused_until:t,held_until:n}}){if(e&&!t)return null;let o=t&&n&&Date.parse(n)>Date.parse(t)?n:t??n;return o&&l`<span class="muted">resumes <${ie} at=${o} /></span>`}var Wi=({queue:e,paused_names:t})=>t.map(n=>({...n,queue:e}));function hr({overview:{queues:e},name:t}){let n=e.paused_names.filter(o=>!t||o.name===t);return l`<${Ml} pauses=${n} more=${e.paused_names_total-
+e.paused_names.length} />`}function Ml({pauses:e,more:t=0}){if(e.length+t===0)return null;let n=[{title:"Job class",cell:({name:s,queue:r,until:a})=>l`<div class="with-badge">
+					<a class="row" href=${E("name",{name:s})} title=${s}><${ot} name=${s} /></a>
+				</div>
+				<p class="remark muted">
+					in <a href=${E("queue",{name:r})}>${r}</a>,${" "}
+					${a?l`resumes <${ie} at=${a} />`:"until it is resumed"}
+				</p>`},{title:"Waiting",style:"number w6",cell:({name:s,queue:r,jobs:a})=>l`<${bn} n=${a} label="paused in ${r}"
+				href=${E("jobs",{queue:r,name:s,state:"delayed"})} />`},We()&&{title:"Actions",style:"buttons w7",cell:s=>l`<${K0} ...${s} />`}],o=t>0&&l`<a href=${E("queues")}>${M(t)} more, with their queues</a>`;
+return l`<${L} title="Paused classes" aside=${o}>
+		<${_e} label="Paused classes" columns=${n} rows=${e}
+			id=${s=>JSON.stringify([s.queue,s.name])} />
+	<//>`}function K0({name:e,queue:t}){return l`<${Je} verb="Resume" of="${e} in ${t}" act=${async()=>(await $e("POST",oe("queues",t,"resume"),{name:e}),{text:`Resumed ${e} in ${t}.`})} style="small" />`}
+function Bi({name:e,style:t}){return l`<${qn} label="Pause…" of=${e} style=${t} verb="Pause" act=${async({queue:o,for:s})=>{let r=Number(s);return await $e("POST",oe("queues",o,"pause"),{name:e,for:r}),
+`Paused ${e} in ${o}${r?` for ${Oe(r)}`:""}.`}}
+			title=${l`Pause <bdi>${e}</bdi>`}>
+		<p>What runs now will finish. Its other jobs in this queue wait, and spend no attempt. Other classes go on.</p>
+		<${Y0} name=${e} />
+		<${Fo} endless />
+	<//>`}function Y0({name:e}){let t=ue(""),n=B(t.current?"":le("jobs",{name:e,order:"newest",limit:1}),Ue);t.current||=n.data?.jobs[0]?.queue??"";let o=B("queues?order=load&limit=100",Ue);return l`<${wn} label="Queue">
+			<input name="queue" list="fullest" required autocomplete="off" defaultValue=${t.current} />
 		<//>
+		<datalist id="fullest">${o.data?.queues.map(s=>l`<option value=${s.queue}></option>`)}</datalist>`}var Z0=10;function Pl({pending:e,delayed:t,reserved:n,failed:o,completed:s}){return{ready:e,delayed:t,reserved:n,failed:o,completed:s}}function Bp({params:e,overview:t}){let n=[["load","Fullest"],["wa\
+it","Oldest wait"],["name","A to Z"]],o=n.some(([f])=>f===e.order)?e.order:"load",s=Ct(e),r=B(le("queues",{match:e.match,order:o,limit:it,offset:s||""}),ge),a=B("history/queues?range=hour",Ue),{data:i}=r,
+c=e.match?l`<${se} title="No queue has such a name">Try a shorter part of it.<//>`:l`<${Hi} />`;return l`<${be} title="Queues">
+			<${St} label="Find a queue" value=${e.match} />
+			<${An} label="Order" param="order" value=${o} options=${n} />
+		<//>
+		<${Ml} pauses=${i?.queues.flatMap(Wi)??[]} />
 		<${L}>
 			${!i&&l`<${ne} of=${r} />`}
 			${i?.total===0&&c}
 			${!!i?.total&&l`
-				<${Di} queues=${i.queues} unserved=${t.unserved} hour=${a.data}
+				<${ji} queues=${i.queues} unserved=${t.unserved} hour=${a.data}
 					byWait=${o==="wait"} />
-				<${Et} from=${s} total=${i.total} />
+				<${Nt} from=${s} total=${i.total} />
 			`}
-		<//>`}function qi(){return l`<${oe} title="No queues yet">
+		<//>`}function Hi(){return l`<${se} title="No queues yet">
 		Add a <code>[[worker]]</code> with its queues to pogod.toml, or a <code>[queue.NAME]</code> for remote workers.
 		Then push a job.
-	<//>`}function Ol({queue:e,unserved:t}){if(e.paused)return l`<${ue} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${ue} tone="bad">No worker<//>`;if(e.held_until)return l`<${ue} tone="warn">Held<//>`;
-let n=e.waits_for;return n&&l`<span class="badge accent" title="Its jobs wait for ${gs(n)}">
-		${Xr(n)}
-	</span>`}var Ap=e=>e.paused||!!e.held_until;function Di({queues:e,unserved:t,hour:n,brief:o,byWait:s}){let r=new Map(n?.rows.map(m=>[m.queue,m])),a=ti(),i=m=>{let $=a(m);return!$||!m.waiting_since||st()-
-E(m.waiting_since)<H0?null:l`<p class="remark muted">Backlog ${ni($)}</p>`},c=(m,$,h)=>({title:m,style:`number w6 ${h}`,cell:_=>l`<${jn} n=${Tl(_)[$]} href=${A("jobs",{queue:_.queue,state:$})}
-			label="${m.toLowerCase()} in ${_.queue}" tone=${$==="failed"?"bad":void 0} />`}),f=m=>{let $=r.get(m.queue);return $&&n?.seconds?et($.done*60/n.seconds):ce},d=[{title:"Queue",cell:m=>l`<div class="with-badge">
-				<a class="row" href=${A("queue",{name:m.queue})}>${m.queue}</a>
-				<${Ol} queue=${m} unserved=${t} />
+	<//>`}function Cl({queue:e,unserved:t}){if(e.paused)return l`<${fe} tone="warn">Paused<//>`;if(t.includes(e.queue))return l`<${fe} tone="bad">No worker<//>`;if(e.held_until)return l`<${fe} tone="warn">Held<//>`;
+let{waits_for:n,paused_names:{length:o}}=e;return!n&&o>0?l`<${fe} tone="warn">${W(o,"class","classes")} paused<//>`:n&&l`<span class="badge accent" title="Its jobs wait for ${bs(n)}">
+		${el(n)}
+	</span>`}var Hp=e=>e.paused||!!e.held_until;function ji({queues:e,unserved:t,hour:n,brief:o,byWait:s}){let r=new Map(n?.rows.map(m=>[m.queue,m])),a=si(),i=m=>{let h=a(m);return!h||!m.waiting_since||lt()-
+N(m.waiting_since)<Z0?null:l`<p class="remark muted">Backlog ${ri(h)}</p>`},c=(m,h,$)=>({title:m,style:`number w6 ${$}`,cell:w=>l`<${bn} n=${Pl(w)[h]} href=${E("jobs",{queue:w.queue,state:h})}
+			label="${m.toLowerCase()} in ${w.queue}" tone=${h==="failed"?"bad":void 0} />`}),f=m=>{let h=r.get(m.queue);return h&&n?.seconds?nt(h.done*60/n.seconds):de},d=[{title:"Queue",cell:m=>l`<div class="with-badge">
+				<a class="row" href=${E("queue",{name:m.queue})}>${m.queue}</a>
+				<${Cl} queue=${m} unserved=${t} />
 			</div>${i(m)}`},c("Ready","ready",""),!o&&c("Delayed","delayed","medium"),!o&&c(xt.reserved,"reserved","medium"),c("Failed","failed",s?"small":""),{title:"Oldest wait",style:`number w7 ${s?"":"smal\
-l"}`,cell:m=>m.waiting_since?rt(m.waiting_since):l`<span class="faint">${ce}</span>`},!o&&{title:"Completed/min",style:"number w8 large",cell:f},!o&&{title:"Run p95",style:"number w7 large",cell:m=>re(
-r.get(m.queue)?.run_p95??null)},!o&&Xe()&&{title:"Actions",style:"buttons w7 medium",cell:m=>l`<${Ks} kind="queues" name=${m.queue} paused=${Ap(m)} style="small" />`}];return l`<${ye} label="Queues" columns=${d} rows=${e}
-		id=${m=>m.queue} />`}function Lp({params:e,overview:t}){let{name:n=""}=e,o=j(ie("queues",n),$e),s=Qn(e),r=Es(s,{queue:n}),a=uo({queue:n}),{data:i}=o,c=i&&l`
-		<${Ol} queue=${i} unserved=${t.unserved} /><${Rp} queue=${i} />
-	`,f=l`<${ge} title=${n} above=${["Queues",A("queues")]} badge=${c}>
+l"}`,cell:m=>m.waiting_since?at(m.waiting_since):l`<span class="faint">${de}</span>`},!o&&{title:"Completed/min",style:"number w8 large",cell:f},!o&&{title:"Run p95",style:"number w7 large",cell:m=>ae(
+r.get(m.queue)?.run_p95??null)},!o&&We()&&{title:"Actions",style:"buttons w7 medium",cell:m=>l`<${Ys} kind="queues" name=${m.queue} paused=${Hp(m)} style="small" />`}];return l`<${_e} label="Queues" columns=${d} rows=${e}
+		id=${m=>m.queue} />`}function jp({params:e,overview:t}){let{name:n=""}=e,o=B(oe("queues",n),ge),s=Kn(e),r=Es(s,{queue:n}),a=uo({queue:n}),{data:i}=o,c=i&&l`
+		<${Cl} queue=${i} unserved=${t.unserved} /><${Wp} queue=${i} />
+	`,f=l`<${be} title=${n} above=${["Queues",E("queues")]} badge=${c}>
 		${i&&l`
-			<${Ks} kind="queues" name=${n} paused=${Ap(i)} />
-			<${Ep} queue=${n} /><${Pp} queue=${i} />
-			<${Kn} range=${s} />
+			<${Ys} kind="queues" name=${n} paused=${Hp(i)} />
+			<${Ip} queue=${n} /><${Dp} queue=${i} />
+			<${Yn} range=${s} />
 		`}
-	<//>`;if(!i)return l`${f}<${ne} of=${o} />`;let d=$=>({value:M(Tl(i)[$]),href:A("jobs",{queue:n,state:$})}),m=i.waits_for?/pause|hold/.test(i.waits_for)?"a resume":"a limit":"a process";return l`${f}
+	<//>`;if(!i)return l`${f}<${ne} of=${o} />`;let d=$=>({value:M(Pl(i)[$]),href:E("jobs",{queue:n,state:$})}),m=i.waits_for?/pause|hold/.test(i.waits_for)?"a resume":"a limit":"a process",h=i.paused_names.
+reduce(($,w)=>$+w.jobs,0);return l`${f}
 		<div class="figures">
-			<${Pe} label="Ready" ...${d("ready")} note="wait for ${m}" />
-			<${Pe} label="Oldest wait" value=${i.waiting_since?rt(i.waiting_since):ce}
+			<${Ne} label="Ready" ...${d("ready")} note="wait for ${m}" />
+			<${Ne} label="Oldest wait" value=${i.waiting_since?at(i.waiting_since):de}
 				note="of those" />
-			<${Pe} label="Delayed" ...${d("delayed")} note="are not due yet" />
-			<${Pe} label=${xt.reserved} ...${d("reserved")} note="on workers" />
-			<${Pe} label="Failed" ...${d("failed")} note="wait for you"
+			<${Ne} label="Delayed" ...${d("delayed")}
+				note=${h?`${M(h)} of them paused`:"are not due yet"} />
+			<${Ne} label=${xt.reserved} ...${d("reserved")} note="on workers" />
+			<${Ne} label="Failed" ...${d("failed")} note="wait for you"
 				tone=${i.failed?"bad":void 0} />
-			<${Pe} label="Completed" ...${d("completed")} note="are kept" />
+			<${Ne} label="Completed" ...${d("completed")} note="are kept" />
 		</div>
-		${o.problem?.status!==404&&l`<${j0} queue=${i} />`}
-		<div class="restraints"><${Cp} queue=${i} /><${Yf} queue=${i} /></div>
+		${o.problem?.status!==404&&l`<${X0} queue=${i} />`}
+		${i.replaced>0&&l`<p class="reach muted">
+			${W(i.replaced,"push has","pushes have")} replaced the payload of a waiting job.
+		</p>`}
+		<${Ml} pauses=${Wi(i)} />
+		<div class="restraints"><${Fp} queue=${i} /><${rd} queue=${i} /></div>
+		<${As} history=${r} />
 		<${Rs} history=${r} />
-		<${Ns} history=${r} />
-		<${fo} polled=${a} filter=${{queue:n}} />`}function j0({queue:e}){let t=ti(e.queue)(e);return l`<${Q} tone=${t?.outlook==="grows"?"warn":"calm"}>
-		The backlog ${t?ni(t):e.pending?"has no forecast yet":"is clear"}.
-	<//>`}var Ml=e=>({of:e,jobs:[],scanned:0,total:0,cursor:"",requests:0,searching:!0});function Fp(e,t){let n=ae("jobs",e),[o,s]=B(Ml(n)),r=pe(o),a=pe(new AbortController),i=d=>s(r.current=d);async function c(d,m){
-a.current.abort();let{signal:$}=a.current=new AbortController;for(let h=d;h.searching;){try{let _=Math.min(m-h.jobs.length,4*at),x=await Cn(ae("jobs",{...e,limit:_,cursor:h.cursor??""}),$),v=new Set(h.
-jobs.map(k=>k.id)),O=[...h.jobs,...x.jobs.filter(k=>!v.has(k.id))];h={of:n,jobs:O,scanned:h.scanned+x.scanned,total:x.total,reach:x.reach,leftOutNotices:h.leftOutNotices||!!x.dead_letters_left_out,cursor:x.
-next_cursor,requests:h.requests+1,searching:x.next_cursor!==null&&O.length<m}}catch(_){h={...r.current,searching:!1,problem:ot(_)}}if($.aborted)return;i(h)}}xe(()=>{i(Ml(n));let d=ka(async(m,$)=>{let{
-jobs:h,requests:_,searching:x,cursor:v,problem:O}=r.current,k=_<=1&&!x&&(v===null||h.length>=at||!!O),P=Math.max(h.length,Qs().rows??0,at),S=cs(t.current)||!!t.current?.querySelector(":checked");($||k&&
-!S)&&await c(Ml(n),P)},$e*1.5);return()=>{d(),a.current.abort()}},[n]);let f=o.of===n?o:Ml(n);return xa(f.searching&&f.requests===0),{...f,more(){i({...f,searching:!0,problem:void 0}),Ir({rows:f.jobs.
-length+at}),c(r.current,f.jobs.length+at)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function qp({reach:e}){if(!e)return null;let t=e.queues.flatMap(({queue:r,since:a})=>a?[`${rt(a)} i\
+		<${fo} polled=${a} filter=${{queue:n}} />`}function X0({queue:e}){let t=si(e.queue)(e);return l`<${U} tone=${t?.outlook==="grows"?"warn":"calm"}>
+		The backlog ${t?ri(t):e.pending?"has no forecast yet":"is clear"}.
+	<//>`}var Nl=e=>({of:e,jobs:[],scanned:0,total:0,cursor:"",requests:0,searching:!0});function zp(e,t){let n=le("jobs",e),[o,s]=j(Nl(n)),r=ue(o),a=ue(new AbortController),i=d=>s(r.current=d);async function c(d,m){
+a.current.abort();let{signal:h}=a.current=new AbortController;for(let $=d;$.searching;){try{let w=Math.min(m-$.jobs.length,4*it),y=await Nn(le("jobs",{...e,limit:w,cursor:$.cursor??""}),h),k=new Set($.
+jobs.map(x=>x.id)),O=[...$.jobs,...y.jobs.filter(x=>!k.has(x.id))];$={of:n,jobs:O,scanned:$.scanned+y.scanned,total:y.total,reach:y.reach,leftOutNotices:$.leftOutNotices||!!y.dead_letters_left_out,cursor:y.
+next_cursor,requests:$.requests+1,searching:y.next_cursor!==null&&O.length<m}}catch(w){$={...r.current,searching:!1,problem:rt(w)}}if(h.aborted)return;i($)}}xe(()=>{i(Nl(n));let d=Ta(async(m,h)=>{let{
+jobs:$,requests:w,searching:y,cursor:k,problem:O}=r.current,x=w<=1&&!y&&(k===null||$.length>=it||!!O),C=Math.max($.length,Ks().rows??0,it),S=us(t.current)||!!t.current?.querySelector(":checked");(h||x&&
+!S)&&await c(Nl(n),C)},ge*1.5);return()=>{d(),a.current.abort()}},[n]);let f=o.of===n?o:Nl(n);return Oa(f.searching&&f.requests===0),{...f,more(){i({...f,searching:!0,problem:void 0}),Wr({rows:f.jobs.
+length+it}),c(r.current,f.jobs.length+it)},stop(){a.current.abort(),i({...r.current,searching:!1})}}}function Vp({reach:e}){if(!e)return null;let t=e.queues.flatMap(({queue:r,since:a})=>a?[`${at(a)} i\
 n ${r}`]:[]),n=e.queues.filter(({since:r})=>!r).map(({queue:r})=>r),o=e.total-e.queues.length,s=[e.total===0&&"Completed jobs are found only while they are kept.",n.length>0&&`Completed jobs are not k\
-ept in ${n.join(", ")}.`,t.length>0&&`Completed jobs reach back ${t.join(", ")}. Older ones may be gone.`,o>0&&`${H(o,"more queue has","more queues have")} dropped some.`];return l`<p class="reach muted">${s.
-filter(Boolean).join(" ")}</p>`}var Cl=["failed","ready","delayed"],Ii=({id:e,state:t,attempts:n})=>`${e} ${t} ${n}`;function Ip({of:e,jobs:t,searching:n}){let[o,s]=B(new Set),r=t.filter(c=>Cl.includes(c.state)),a=r.filter(c=>o.has(
-Ii(c))),i=c=>s(new Set(c.map(Ii)));return xe(()=>i([]),[e]),xe(()=>{!n&&a.length<o.size&&i(a)}),{offered:r,chosen:a,has:c=>o.has(Ii(c)),choose:i}}function Wp({offered:e,chosen:t,has:n,choose:o}){let s=t.
+ept in ${n.join(", ")}.`,t.length>0&&`Completed jobs reach back ${t.join(", ")}. Older ones may be gone.`,o>0&&`${W(o,"more queue has","more queues have")} dropped some.`];return l`<p class="reach muted">${s.
+filter(Boolean).join(" ")}</p>`}var El=["failed","ready","delayed"],zi=({id:e,state:t,attempts:n})=>`${e} ${t} ${n}`;function Jp({of:e,jobs:t,searching:n}){let[o,s]=j(new Set),r=t.filter(c=>El.includes(c.state)),a=r.filter(c=>o.has(
+zi(c))),i=c=>s(new Set(c.map(zi)));return xe(()=>i([]),[e]),xe(()=>{!n&&a.length<o.size&&i(a)}),{offered:r,chosen:a,has:c=>o.has(zi(c)),choose:i}}function Gp({offered:e,chosen:t,has:n,choose:o}){let s=t.
 length>0&&t.length===e.length;return{title:l`<label>
 			<span class="unseen">Select all jobs on this page</span>
 			<input type="checkbox" checked=${s} indeterminate=${t.length>0&&!s}
 				disabled=${e.length===0} onChange=${()=>o(s?[]:e)} />
-		</label>`,style:"tick",cell:r=>Cl.includes(r.state)&&l`<label>
+		</label>`,style:"tick",cell:r=>El.includes(r.state)&&l`<label>
 			<input type="checkbox" aria-label="Select job ${r.id}" checked=${n(r)}
 				onChange=${()=>o(n(r)?t.filter(a=>a!==r):[...t,r])} />
-		</label>`}}var z0={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",skipped:"Another job has its unique key, or it has changed meanwhile."},V0={path:"jobs/delete",verb:"Delete",doing:"\
-Deleting",done:"Deleted",skipped:"It has changed meanwhile.",warning:"This cannot be undone. The unfinished children of a ready or delayed job are cancelled."};function Bp({selection:{chosen:e,choose:t}}){
-if(e.length===0)return null;let n=e.filter(s=>s.state==="failed"),o=(s,r)=>Hn(a=>l`
-		<${Q0} deed=${s} jobs=${r} onEnd=${t} close=${a} />
+		</label>`}}var e_={path:"jobs/retry",verb:"Retry",doing:"Retrying",done:"Retried",skipped:"Another job has its unique key, or it has changed meanwhile."},t_={path:"jobs/delete",verb:"Delete",doing:"\
+Deleting",done:"Deleted",skipped:"It has changed meanwhile.",warning:"This cannot be undone. The unfinished children of a ready or delayed job are cancelled."};function Qp({selection:{chosen:e,choose:t}}){
+if(e.length===0)return null;let n=e.filter(s=>s.state==="failed"),o=(s,r)=>Vn(a=>l`
+		<${r_} deed=${s} jobs=${r} onEnd=${t} close=${a} />
 	`);return l`<div class="selection" role="group" aria-label="Selected jobs">
 		<b role="status">${M(e.length)} selected</b>
 		<button class="link" onClick=${()=>t([])}>Clear</button>
 		<div class="actions">
-			${n.length>0&&l`<button class="primary" onClick=${()=>o(z0,n)}>
-				Retry ${n.length<e.length?`${M(n.length)} failed`:H(n.length,"job")}
+			${n.length>0&&l`<button class="primary" onClick=${()=>o(e_,n)}>
+				Retry ${n.length<e.length?`${M(n.length)} failed`:W(n.length,"job")}
 			</button>`}
-			<button onClick=${()=>o(V0,e)}>Delete…</button>
+			<button onClick=${()=>o(t_,e)}>Delete…</button>
 		</div>
-	</div>`}var U0=[0,401,403,502,503,504];async function J0(e,{queue:t,id:n,state:o}){try{let s=await we("POST",e.path,{queue:t,id:n,state:o});return s.count>0?{why:""}:{why:s.skipped?e.skipped:`It is n\
-o longer among the ${o} jobs.`}}catch(s){let{message:r,status:a}=ot(s);return{why:Oe(r),givesUp:U0.includes(a)}}}var G0=e=>e.toSorted((t,n)=>t.id.localeCompare(n.id,"en",{numeric:!0}));function Q0({deed:e,
-jobs:t,onEnd:n,close:o}){let[s,r]=B(e.warning?"asking":"acting"),[{done:a,misses:i},c]=B({done:0,misses:[]}),f=pe({halted:!1,closed:!1}).current,d=pe(null);async function m(){let x={done:a,misses:i},v=G0(
-t);for(let k of v){if(f.halted||f.closed)break;let{why:P,givesUp:S}=await J0(e,k);if(x=P?{...x,misses:[...x.misses,{job:k,why:P}]}:{...x,done:x.done+1},c(x),S)break}n(f.closed?[]:v.slice(x.done+x.misses.
-length)),ro();let O=x.done===t.length;if(!O&&!f.closed)return r("ended");f.closed||o(),ao({text:`${e.done} ${Dp(x.done,t.length)}.`,bad:!O})}xe(()=>()=>{f.closed=!0},[]),xe(()=>{s==="acting"&&(d.current?.
-focus(),m())},[s]);let $=H(t.length,"job"),h=t.length-a-i.length,_={asking:`${e.verb} ${$}?`,acting:`${e.doing} ${$}\u2026`,ended:`${e.done} ${Dp(a,t.length)}`}[s];return l`<h2 id="question" aria-live="polite">${_}</h2>
+	</div>`}var n_=[0,401,403,502,503,504];async function o_(e,{queue:t,id:n,state:o}){try{let s=await $e("POST",e.path,{queue:t,id:n,state:o});return s.count>0?{why:""}:{why:s.skipped?e.skipped:`It is n\
+o longer among the ${o} jobs.`}}catch(s){let{message:r,status:a}=rt(s);return{why:Me(r),givesUp:n_.includes(a)}}}var s_=e=>e.toSorted((t,n)=>t.id.localeCompare(n.id,"en",{numeric:!0}));function r_({deed:e,
+jobs:t,onEnd:n,close:o}){let[s,r]=j(e.warning?"asking":"acting"),[{done:a,misses:i},c]=j({done:0,misses:[]}),f=ue({halted:!1,closed:!1}).current,d=ue(null);async function m(){let y={done:a,misses:i},k=s_(
+t);for(let x of k){if(f.halted||f.closed)break;let{why:C,givesUp:S}=await o_(e,x);if(y=C?{...y,misses:[...y.misses,{job:x,why:C}]}:{...y,done:y.done+1},c(y),S)break}n(f.closed?[]:k.slice(y.done+y.misses.
+length)),lo();let O=y.done===t.length;if(!O&&!f.closed)return r("ended");f.closed||o(),io({text:`${e.done} ${Up(y.done,t.length)}.`,bad:!O})}xe(()=>()=>{f.closed=!0},[]),xe(()=>{s==="acting"&&(d.current?.
+focus(),m())},[s]);let h=W(t.length,"job"),$=t.length-a-i.length,w={asking:`${e.verb} ${h}?`,acting:`${e.doing} ${h}\u2026`,ended:`${e.done} ${Up(a,t.length)}`}[s];return l`<h2 id="question" aria-live="polite">${w}</h2>
 		${s==="asking"&&l`<p>${e.warning}</p>`}
-		${s==="acting"&&l`<progress aria-label=${e.done} value=${1-h/t.length}></progress>`}
-		${i.length>0&&l`<${K0} misses=${i} />`}
-		${s==="ended"&&h>0&&l`<p>It ended before the other ${H(h,"job")}.</p>`}
+		${s==="acting"&&l`<progress aria-label=${e.done} value=${1-$/t.length}></progress>`}
+		${i.length>0&&l`<${l_} misses=${i} />`}
+		${s==="ended"&&$>0&&l`<p>It ended before the other ${W($,"job")}.</p>`}
 		<div class="actions">
 			<button ref=${d} onClick=${s==="acting"?()=>f.halted=!0:o}>
 				${{asking:"Cancel",acting:"Stop here",ended:"Close"}[s]}
 			</button>
 			${s==="asking"&&l`
-				<button class="danger" onClick=${()=>r("acting")}>${e.verb} ${$}</button>
+				<button class="danger" onClick=${()=>r("acting")}>${e.verb} ${h}</button>
 			`}
-		</div>`}var Dp=(e,t)=>e===t?H(t,"job"):`${M(e)} of ${H(t,"job")}`;function K0({misses:e}){return l`<ul class="misses" aria-label="Jobs that were left">
+		</div>`}var Up=(e,t)=>e===t?W(t,"job"):`${M(e)} of ${W(t,"job")}`;function l_({misses:e}){return l`<ul class="misses" aria-label="Jobs that were left">
 		${e.map(({job:t,why:n})=>l`<li>
-			<a href=${Ge(t)}>${t.name&&l`<${ut} name=${t.name} /> `}${t.id}</a>
+			<a href=${Be(t)}>${t.name&&l`<${ot} name=${t.name} /> `}${t.id}</a>
 			<p class="muted">${n}</p>
 		</li>`)}
-	</ul>`}var Y0={q:"Anywhere",id:"Id",name_contains:"Class",name:"Whole class",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function jp({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
-keys(e).filter(S=>S!=="queue"&&S!=="state"),i=Gf(e),{data:c}=j(n?ie("queues",n):"",$e),f=n?c?.queue===n&&Tl(c):t.jobs,d=o==="failed"&&!s&&Za(e),m=Za(e)?{...i,state:""}:{queue:n,reason:s},$=uo(d||s?m:void 0),
-h=pe(null),_=Fp({...i,order:o?"":"newest"},h),x=Pn($.data?.reasons.find(({key:S})=>S===s)?.label??""),v=ll(e,x).filter(({key:S})=>S!=="state"),O=n&&c&&l`<${Ol} queue=${c} unserved=${t.unserved} />`,k=a.
-length===0&&f,P=_.jobs.some(S=>S.waits_for==="group_hold");return l`<${ge} title="Jobs" above=${n&&[n,A("queue",{name:n})]} badge=${O}>
-			${n&&r&&l`<${ei} queue=${n} group=${r} held=${P} />`}
-			<${Qf} filter=${i} reason=${x} />
+	</ul>`}var a_={q:"Anywhere",id:"Id",name_contains:"Class",name:"Whole class",tag:"Tag",group:"Group",text:"Payload",error:"Error"};function Yp({params:e,overview:t}){let{queue:n,state:o,reason:s,group:r}=e,a=Object.
+keys(e).filter(S=>S!=="queue"&&S!=="state"),i=nd(e),{data:c}=B(n?oe("queues",n):"",ge),f=n?c?.queue===n&&Pl(c):t.jobs,d=o==="failed"&&!s&&ti(e),m=ti(e)?{...i,state:""}:{queue:n,reason:s},h=uo(d||s?m:void 0),
+$=ue(null),w=zp({...i,order:o?"":"newest"},$),y=En(h.data?.reasons.find(({key:S})=>S===s)?.label??""),k=il(e,y).filter(({key:S})=>S!=="state"),O=n&&c&&l`<${Cl} queue=${c} unserved=${t.unserved} />`,x=a.
+length===0&&f,C=w.jobs.some(S=>S.waits_for==="group_hold");return l`<${be} title="Jobs" above=${n&&[n,E("queue",{name:n})]} badge=${O}>
+			${n&&r&&l`<${oi} queue=${n} group=${r} held=${C} />`}
+			<${od} filter=${i} reason=${y} />
 		<//>
-		<${Z0} queue=${n} />
-		<${Vf} filter=${e} reloadedAt=${t.reloaded_at}
+		<${i_} queue=${n} />
+		<${Xf} filter=${e} reloadedAt=${t.reloaded_at}
 			hasRemote=${t.remote_workers.total>0} />
-		${v.length>0&&l`<div class="chips">
-			${v.map(({key:S,label:V,value:F})=>l`<a class="chip" href=${_e({[S]:""})} title=${F}>
+		${k.length>0&&l`<div class="chips">
+			${k.map(({key:S,label:V,value:q})=>l`<a class="chip" href=${ye({[S]:""})} title=${q}>
 				<span class="unseen">Remove the filter </span>
 				<span class="muted">${V}</span>
-				<bdi>${F}</bdi>
+				<bdi>${q}</bdi>
 				<${zt} name="close" />
 			</a>`)}
 		</div>`}
 		<nav class="tabs" aria-label="States">
-			<a href=${_e({state:"",reason:""})} aria-current=${!o}>
-				All <span>${k&&M(Object.values(k).reduce((S,V)=>S+V))}</span>
+			<a href=${ye({state:"",reason:""})} aria-current=${!o}>
+				All <span>${x&&M(Object.values(x).reduce((S,V)=>S+V))}</span>
 			</a>
 			${Object.entries(xt).map(([S,V])=>l`
-				<a aria-current=${S===o} href=${_e({state:S,reason:S==="failed"?s:""})}>
-					${V} <span>${k&&M(k[S])}</span>
+				<a aria-current=${S===o} href=${ye({state:S,reason:S==="failed"?s:""})}>
+					${V} <span>${x&&M(x[S])}</span>
 				</a>
 			`)}
 		</nav>
-		${d&&($.data?.reasons.length??0)>1&&l`
-			<${fo} polled=${$} filter=${e} most=${4} />
+		${d&&(h.data?.reasons.length??0)>1&&l`
+			<${fo} polled=${h} filter=${e} most=${4} />
 		`}
-		<div ref=${h}><${e_} results=${_} state=${o} narrowed=${a.length>0} /></div>
-		${_.leftOutNotices&&_.jobs.length>0&&l`<p class="reach muted"><${zp} /></p>`}
-		<${qp} reach=${_.reach} />`}function zp(){return l`The totals include the notices with which pogod reports failed jobs, but this list does not.${" "}
-		<a href=${_e({dead_letter:"1"})}>Show the failure notices</a>`}function Z0({queue:e=""}){let[t,n]=B(e),[o,s]=B(!1);It(()=>n(e),[e]);let r=j(o?ae("queues",{match:t.trim(),order:"load",limit:20}):"",lt);
-function a(i){i.preventDefault();let{field:c,words:f}=i.target;lo(_e({queue:t.trim(),...f.value.trim()&&{[c.value]:f.value.trim()}})),f.value=""}return l`<form class="search" role="search" onSubmit=${a}>
+		<div ref=${$}><${u_} results=${w} state=${o} narrowed=${a.length>0} /></div>
+		${w.leftOutNotices&&w.jobs.length>0&&l`<p class="reach muted"><${Zp} /></p>`}
+		<${Vp} reach=${w.reach} />`}function Zp(){return l`The totals include the notices with which pogod reports failed jobs, but this list does not.${" "}
+		<a href=${ye({dead_letter:"1"})}>Show the failure notices</a>`}function i_({queue:e=""}){let[t,n]=j(e),[o,s]=j(!1);It(()=>n(e),[e]);let r=B(o?le("queues",{match:t.trim(),order:"load",limit:20}):"",Ue);
+function a(i){i.preventDefault();let{field:c,words:f}=i.target;ao(ye({queue:t.trim(),...f.value.trim()&&{[c.value]:f.value.trim()}})),f.value=""}return l`<form class="search" role="search" onSubmit=${a}>
 		<input type="search" name="words" aria-label="Search jobs"
 			placeholder="Id, class, tag, error, or order: 1234" />
 		<select name="field" aria-label="Where to search">
-			${Object.entries(Y0).map(([i,c])=>l`<option value=${i}>${c}</option>`)}
+			${Object.entries(a_).map(([i,c])=>l`<option value=${i}>${c}</option>`)}
 		</select>
 		<input list="queues" aria-label="Queue" placeholder="All queues" autocomplete="off" value=${t}
 			onInput=${i=>n(i.currentTarget.value)}
 			onFocus=${()=>s(!0)} onBlur=${()=>s(!1)} />
 		<datalist id="queues">${r.data?.queues.map(i=>l`<option value=${i.queue}></option>`)}</datalist>
 		<button>Search</button>
-	</form>`}var X0=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function e_({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
-cursor:r,scanned:a,total:i,requests:c,problem:f}=e,d=Kr(o.some(v=>v.state==="reserved"&&v.progress)),m=Ip(e),$=[Xe()&&(!t||Cl.includes(t))&&Wp(m),{title:"Job",cell:v=>l`<${o_} job=${v} withState=${!t} latest=${d(
-v)} />`},{title:"Queue",style:"w9 medium",cell:v=>l`<a class="quiet" href=${_e({queue:v.queue})}>${v.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:v=>l`<span title=${Jr(v)}>${Bu(v)}</span>`},
-{title:"Run time",style:"number w7 medium",cell:v=>l`<${Hp} job=${v} />`},{title:X0.get(t)??"When",style:"number w7 muted",cell:v=>l`
-				${t&&er(v)?"no time-out":l`<${fe} at=${t_(v,t)} />`}
-				<${Hp} job=${v} below />
-			`},Xe()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:v=>l`<${sl} job=${v} inRow />`}],h=c>0&&r!==null,_=n||e.leftOutNotices&&o.length<at,x=n?`${H(o.length,"job")} found in ${M(a)}\
+	</form>`}var c_=new Map([["ready","Pushed"],["delayed","Due"],["reserved","Started"],["failed","Failed"],["completed","Ended"]]);function u_({results:e,state:t="",narrowed:n}){let{jobs:o,searching:s,
+cursor:r,scanned:a,total:i,requests:c,problem:f}=e,d=Yr(o.some(k=>k.state==="reserved"&&k.progress)),m=Jp(e),h=[We()&&(!t||El.includes(t))&&Gp(m),{title:"Job",cell:k=>l`<${p_} job=${k} withState=${!t} latest=${d(
+k)} />`},{title:"Queue",style:"w9 medium",cell:k=>l`<a class="quiet" href=${ye({queue:k.queue})}>${k.queue}</a>`},{title:"Attempts",style:"number w6 large muted",cell:k=>l`<span title=${Gr(k)}>${Uu(k)}</span>`},
+{title:"Run time",style:"number w7 medium",cell:k=>l`<${Kp} job=${k} />`},{title:c_.get(t)??"When",style:"number w7 muted",cell:k=>l`
+				${t&&tr(k)?"no time-out":l`<${ie} at=${f_(k,t)} />`}
+				<${Kp} job=${k} below />
+			`},We()&&t!=="completed"&&{title:"Actions",style:"buttons w9 small",cell:k=>l`<${ll} job=${k} inRow />`}],$=c>0&&r!==null,w=n||e.leftOutNotices&&o.length<it,y=n?`${W(o.length,"job")} found in ${M(a)}\
  of ${M(Math.max(i,a))}`:`${M(o.length)} of ${M(i)}`;return l`<${L}>
-		${f&&(ot(f).status===404?l`<${oe} title="No queue has this name">
-				Look in <a href=${_e({queue:""})}>all queues</a>, or see <a href=${A("queues")}>their names</a>.
-			<//>`:l`<${Q} tone="bad">${Oe(f.message)}<//>`)}
-		${_&&h&&l`<div class="searching" role="status">
-			<span>${s?"Searching\u2026 ":""}${x}</span>
+		${f&&(rt(f).status===404?l`<${se} title="No queue has this name">
+				Look in <a href=${ye({queue:""})}>all queues</a>, or see <a href=${E("queues")}>their names</a>.
+			<//>`:l`<${U} tone="bad">${Me(f.message)}<//>`)}
+		${w&&$&&l`<div class="searching" role="status">
+			<span>${s?"Searching\u2026 ":""}${y}</span>
 			<progress aria-label="Searched" value=${Math.min(a/(i||1),1)}></progress>
 			<button class="small" onClick=${s?e.stop:e.more}>
 				${s?"Stop":"Search on"}
 			</button>
 		</div>`}
 		${o.length>0&&l`
-			<${ye} label="Jobs" columns=${$} rows=${o} id=${v=>v.id} />
-			<${Bp} selection=${m} />
+			<${_e} label="Jobs" columns=${h} rows=${o} id=${k=>k.id} />
+			<${Qp} selection=${m} />
 			<footer>
-				<span>${h?x:H(o.length,"job")}</span>
-				${h&&l`
+				<span>${$?y:W(o.length,"job")}</span>
+				${$&&l`
 					<button aria-disabled=${s} onClick=${()=>s||e.more()}>Show more</button>
 				`}
 			</footer>
 		`}
 		${c===0&&!f&&l`<div class="loading"></div>`}
-		${o.length===0&&r===null&&(e.leftOutNotices?l`<${oe} title="Only failure notices"><${zp} /><//>`:l`<${r_} state=${t} narrowed=${n} />`)}
-	<//>`}function t_(e,t){return e.ended_at??e.reserved_at??(t?e.due_at:e.ready_at)??e.pushed_at}function Hp({job:e,below:t}){let n=je(st,[e]),o=e.state==="reserved"&&e.reserved_at,s=o?[E(o),n]:e.last_attempt&&
-n_(e.last_attempt);if(!s)return!t&&l`<span class="faint">${ce}</span>`;let r=re(s[1]-s[0]);if(!o&&e.step_count>0){let i="Its page has the time of each step";return t?l`<p class="ran" title=${i}>last run<br />${r}</p>`:
-l`<span title=${i}>${r}</span><p class="muted">last run</p>`}let a=o?"So far":"Of its last attempt";return t?l`<p class="ran" title=${a}>${o?"for":"ran"} ${r}</p>`:l`<span title=${a}>${r}</span>`}var n_=e=>[
-E(e.started_at),E(e.ended_at)];function o_({job:e,withState:t,latest:n}){let o=je(()=>yf(e.payload,e.tags),[e.payload,e.id]),s=e.waits_for&&e.waits_for!=="pause"&&`Waits for ${gs(e.waits_for)}`,r=je(()=>({
-progress:e.progress}),[e]);r.progress=n??r.progress;let a=e.state==="delayed";return l`<div class="with-badge wraps">
-			<a class="row" href=${Ge(e)}>${e.name?l`<${ut} name=${e.name} />`:e.id}</a>
-			${(t||a||e.stopping||e.stopped)&&l`<${ol} job=${e} />`}
-			${e.original_id!==e.id&&l`<${ue}>Retried<//>`}
+		${o.length===0&&r===null&&(e.leftOutNotices?l`<${se} title="Only failure notices"><${Zp} /><//>`:l`<${$_} state=${t} narrowed=${n} />`)}
+	<//>`}function f_(e,t){return t&&sl(e)?null:e.ended_at??e.reserved_at??(t?e.due_at:e.ready_at)??e.pushed_at}function Kp({job:e,below:t}){let n=Ve(lt,[e]),o=e.state==="reserved"&&e.reserved_at,s=o?[N(
+o),n]:e.last_attempt&&d_(e.last_attempt);if(!s)return!t&&l`<span class="faint">${de}</span>`;let r=ae(s[1]-s[0]);if(!o&&e.step_count>0){let i="Its page has the time of each step";return t?l`<p class="ran" title=${i}>last run<br />${r}</p>`:
+l`<span title=${i}>${r}</span><p class="muted">last run</p>`}let a=o?"So far":"Of its last attempt";return t?l`<p class="ran" title=${a}>${o?"for":"ran"} ${r}</p>`:l`<span title=${a}>${r}</span>`}var d_=e=>[
+N(e.started_at),N(e.ended_at)];function p_({job:e,withState:t,latest:n}){let o=Ve(()=>Pf(e.payload,e.tags),[e.payload,e.id]),s=e.waits_for&&e.waits_for!=="pause"&&l`<${sf} job=${e} />`,r=Ve(()=>({progress:e.
+progress}),[e]);r.progress=n??r.progress;let a=e.state==="delayed";return l`<div class="with-badge wraps">
+			<a class="row" href=${Be(e)}>${e.name?l`<${ot} name=${e.name} />`:e.id}</a>
+			${(t||a||e.stopping||e.stopped)&&l`<${rl} job=${e} />`}
+			${e.original_id!==e.id&&l`<${fe}>Retried<//>`}
 		</div>
 		${e.dead_letter&&l`<p class="muted">pogod's notice of a failed job</p>`}
 		${o&&l`<p class="arguments">${o}</p>`}
 		${e.progress&&e.state!=="completed"&&l`
 			<${Rn} of=${r.progress} running=${e.state==="reserved"} />
 		`}
-		${e.awaits&&l`<p class="muted"><${lr} awaits=${e.awaits} /></p>`}
-		${a&&t&&!er(e)&&l`<p class="muted">
-			${e.awaits&&e.awaits.kind!=="sleep"?"Times out":"Due"} <${fe} at=${e.due_at} />
+		${e.awaits&&l`<p class="muted"><${ar} awaits=${e.awaits} /></p>`}
+		${a&&t&&e.due_at&&!tr(e)&&l`<p class="muted">
+			${e.awaits&&e.awaits.kind!=="sleep"?"Times out":"Due"} <${ie} at=${e.due_at} />
 		</p>`}
-		${e.children&&l`<${Ba} of=${e.children} />`}
-		${e.parent&&l`<p class="muted"><${nl} parent=${e.parent} /></p>`}
+		${e.children&&l`<${za} of=${e.children} />`}
+		${e.parent&&l`<p class="muted"><${ol} parent=${e.parent} /></p>`}
 		${(e.group||s)&&l`<p class="grouped muted">
-			${e.group&&l`<a class="tag" href=${_e({queue:e.queue,group:e.group})} title=${e.group}>
+			${e.group&&l`<a class="tag" href=${ye({queue:e.queue,group:e.group})} title=${e.group}>
 				<span class="muted">Group </span><bdi>${e.group}</bdi>
 			</a>`}
 			<span>${s}</span>
 		</p>`}
 		${e.reason&&e.state!=="completed"&&l`
-			<p class="reason ${e.state==="failed"?"bad":"muted"}">${is(e.reason)}</p>
-		`}`}var s_=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, an attempt, a signal or childre\
-n."]],["reserved",["No job is running","A job shows here while a worker runs it."]],["failed",["No failed jobs","A job that has used up its attempts is kept here, until you retry or delete it."]],["co\
-mpleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function r_({state:e,narrowed:t}){if(t)return l`<${oe} title="No job matches">
-			${e?l`Remove a filter, or <a href=${_e({state:"",reason:""})}>look in all states</a>.`:"Remove a filter."}
-		<//>`;let[n,o]=s_.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${oe} title=${n}>${o}<//>`}function Jp({params:{prefix:e,from:t}}){return l`<${ge} title="Locks"><${St} label="Name begins with" param="prefix" value=${e} /><//>
-		<${l_} />
-		<${a_} prefix=${e} from=${t} />`}var Vp=.9;function l_(){let{data:e}=j("kv",$e);if(!e)return l`<div class="figures absent"></div>`;let{locks:t,values:n,capacity:o,waiters:s,totals:r}=e,a=Object.entries(
-{locks:t,values:n}).map(([c,f])=>({name:c,share:Math.max(f.keys/o.keys,f.bytes/o.bytes),note:`${Yt(f.bytes)} of ${Yt(o.bytes)}`})),i=`of at most ${Wn(o.keys)}`;return l`${a.map(({name:c,share:f})=>f>=
-Vp&&l`<${Q} tone="warn">
-			<b>The space for ${c} is ${Po(f)} full.</b> When it is full, new ones are refused.
+			<p class="reason ${e.state==="failed"?"bad":"muted"}">${cs(e.reason)}</p>
+		`}`}var m_=new Map([["ready",["No job is ready","Each job has found a free process."]],["delayed",["No job is delayed","Jobs show here while they wait for their time, a signal, other jobs or a resum\
+e."]],["reserved",["No job is running","A job shows here while a worker runs it."]],["failed",["No failed jobs","A job that has used up its attempts is kept here, until you retry or delete it."]],["co\
+mpleted",["No completed jobs","A queue's max_completed and retain_completed say how many it keeps."]]]);function $_({state:e,narrowed:t}){if(t)return l`<${se} title="No job matches">
+			${e?l`Remove a filter, or <a href=${ye({state:"",reason:""})}>look in all states</a>.`:"Remove a filter."}
+		<//>`;let[n,o]=m_.get(e)??["No jobs yet","Push one with pogo_queue_push(), or with pogod queue push."];return l`<${se} title=${n}>${o}<//>`}function tm({params:{prefix:e,from:t}}){return l`<${be} title="Locks"><${St} label="Name begins with" param="prefix" value=${e} /><//>
+		<${h_} />
+		<${g_} prefix=${e} from=${t} />`}var Xp=.9;function h_(){let{data:e}=B("kv",ge);if(!e)return l`<div class="figures absent"></div>`;let{locks:t,values:n,capacity:o,waiters:s,totals:r}=e,a=Object.entries(
+{locks:t,values:n}).map(([c,f])=>({name:c,share:Math.max(f.keys/o.keys,f.bytes/o.bytes),note:`${Yt(f.bytes)} of ${Yt(o.bytes)}`})),i=`of at most ${jn(o.keys)}`;return l`${a.map(({name:c,share:f})=>f>=
+Xp&&l`<${U} tone="warn">
+			<b>The space for ${c} is ${Co(f)} full.</b> When it is full, new ones are refused.
 		<//>`)}
 		<div class="figures">
-			<${Pe} label="Locks held" value=${M(t.keys)} note=${i} />
-			<${Pe} label="Waiting for a lock" value=${M(s)} note="calls on this node" />
-			<${Pe} label="Locks taken" value=${M(r.acquired)}
-				note="so far; ${Wn(r.forced)} freed by force" />
-			<${Pe} label="Values" value=${M(n.keys)} note=${i} />
-			${a.map(({name:c,share:f,note:d})=>l`<${Pe} label="Space used by ${c}"
-				value=${Po(f)} note=${d} tone=${f>=Vp?"warn":void 0} />`)}
-		</div>`}function a_({prefix:e,from:t}){let n=j(ae("locks",{prefix:e,cursor:t,limit:at}),$e),o=fs();if(!n.data)return l`<${L}><${ne} of=${n} /><//>`;let{locks:s,cursor:r,now:a}=n.data,i=[{title:"Lock",
-style:"lock",cell:({name:c})=>l`<${u_} name=${c} />`},{title:"Holder",style:"holder",cell:({name:c,origin:f,node:d,owner:m,holder:$})=>l`<${f_} origin=${f} />
+			<${Ne} label="Locks held" value=${M(t.keys)} note=${i} />
+			<${Ne} label="Waiting for a lock" value=${M(s)} note="calls on this node" />
+			<${Ne} label="Locks taken" value=${M(r.acquired)}
+				note="so far; ${jn(r.forced)} freed by force" />
+			<${Ne} label="Values" value=${M(n.keys)} note=${i} />
+			${a.map(({name:c,share:f,note:d})=>l`<${Ne} label="Space used by ${c}"
+				value=${Co(f)} note=${d} tone=${f>=Xp?"warn":void 0} />`)}
+		</div>`}function g_({prefix:e,from:t}){let n=B(le("locks",{prefix:e,cursor:t,limit:it}),ge),o=ds();if(!n.data)return l`<${L}><${ne} of=${n} /><//>`;let{locks:s,cursor:r,now:a}=n.data,i=[{title:"Lock",
+style:"lock",cell:({name:c})=>l`<${w_} name=${c} />`},{title:"Holder",style:"holder",cell:({name:c,origin:f,node:d,owner:m,holder:h})=>l`<${y_} origin=${f} />
 				<p class="muted" title="Owner ${m}">on <bdi>${o(d)}</bdi>, owner <bdi>${m}</bdi></p>
-				<${d_} state=${$} name=${c} />`},Wi("Held for","w7",({since:c})=>l`
-			<time datetime=${c} title="Since ${Se(E(c))}">${rt(c)}</time>
-		`),Wi("Expires","w9",c=>l`<${p_} lock=${c} at=${a} />`),Wi("Fencing no.","w8 muted",({fence:c})=>l`<span title=${c}>${c}</span>`),Xe()&&{title:"Actions",style:"buttons w6",cell:c=>l`<${m_} lock=${c} />`}];
+				<${v_} state=${h} name=${c} />`},Vi("Held for","w7",({since:c})=>l`
+			<time datetime=${c} title="Since ${Se(N(c))}">${at(c)}</time>
+		`),Vi("Expires","w9",c=>l`<${k_} lock=${c} at=${a} />`),Vi("Fencing no.","w8 muted",({fence:c})=>l`<span title=${c}>${c}</span>`),We()&&{title:"Actions",style:"buttons w6",cell:c=>l`<${x_} lock=${c} />`}];
 return l`<div class="locks"><${L}>
-		${s.length===0?l`<${i_} prefix=${e} paged=${!!(t||r)} />`:l`<${ye} label="Locks" columns=${i} rows=${s}
+		${s.length===0?l`<${b_} prefix=${e} paged=${!!(t||r)} />`:l`<${_e} label="Locks" columns=${i} rows=${s}
 				id=${c=>c.name} />`}
 		${(t||r)&&l`<footer>
 			<span>In the order of their names</span>
 			<div class="actions">
-				${t&&l`<a class="button" href=${_e({from:""})}>First</a>`}
-				${r&&l`<a class="button" href=${_e({from:r})}>Next</a>`}
+				${t&&l`<a class="button" href=${ye({from:""})}>First</a>`}
+				${r&&l`<a class="button" href=${ye({from:r})}>Next</a>`}
 			</div>
 		</footer>`}
-	<//></div>`}function Wi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function i_({prefix:e,paged:t}){return t?l`<${oe} title="No lock on this page">They were released, or have expired.<//>`:
-e?l`<${oe} title="No lock name begins with that">
+	<//></div>`}function Vi(e,t,n){return{title:e,style:`number ${t}`,cell:o=>l`<p class="repeated">${e}</p>${n(o)}`}}function b_({prefix:e,paged:t}){return t?l`<${se} title="No lock on this page">They were released, or have expired.<//>`:
+e?l`<${se} title="No lock name begins with that">
 			Upper and lower case differ, and Laravel's names begin with the prefix of its cache.
-			See <a href=${_e({prefix:""})}>all locks</a>.
-		<//>`:l`<${oe} title="No lock is held">
+			See <a href=${ye({prefix:""})}>all locks</a>.
+		<//>`:l`<${se} title="No lock is held">
 		Take one with <code>pogo_lock_acquire()</code>, or with <code>Cache::lock()</code> on one of pogod's cache
 		stores. It shows here until it is released or expires.
-	<//>`}var Gp="laravel_unique_job:",c_=[[Gp,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function u_({name:e}){let[t,n]=c_.find(([s])=>e.
-includes(s))??[];if(!t)return l`<bdi>${Pl(e)}</bdi>`;let o=e.slice(0,e.indexOf(t)+t.length);return l`<bdi><span class="muted">${Pl(o)}</span>${Pl(e.slice(o.length))}</bdi>
-		<a class="tag" href=${_e({prefix:o,from:""})}>${n}</a>`}function Pl(e){return e.match(/[^:/\\]*[:/\\]*/g)?.map(t=>l`${t}<wbr />`)}function f_({origin:e}){if(!e)return l`<span class="muted">Not recorded</span>`;
-let{kind:t,name:n,id:o}=e,s=t==="job"?Ge(e):t==="schedule"&&A("schedule",{name:n}),r=l`<${ut} name=${n||o} />`;return l`<div title=${n}>
+	<//>`}var nm="laravel_unique_job:",__=[[nm,"Unique job"],["laravel-queue-overlap:","Job without overlapping"],["framework/schedule-","Scheduled task"]];function w_({name:e}){let[t,n]=__.find(([s])=>e.
+includes(s))??[];if(!t)return l`<bdi>${Al(e)}</bdi>`;let o=e.slice(0,e.indexOf(t)+t.length);return l`<bdi><span class="muted">${Al(o)}</span>${Al(e.slice(o.length))}</bdi>
+		<a class="tag" href=${ye({prefix:o,from:""})}>${n}</a>`}function Al(e){return e.match(/[^:/\\]*[:/\\]*/g)?.map(t=>l`${t}<wbr />`)}function y_({origin:e}){if(!e)return l`<span class="muted">Not recorded</span>`;
+let{kind:t,name:n,id:o}=e,s=t==="job"?Be(e):t==="schedule"&&E("schedule",{name:n}),r=l`<${ot} name=${n||o} />`;return l`<div title=${n}>
 		<span class="muted">${t==="api"?"API":t[0].toUpperCase()+t.slice(1)} </span>
 		${s?l`<a href=${s}>${r}</a>`:r}
-	</div>`}var Up={running:{text:"Still runs",tone:"good",hint:"What took this lock has not ended."},ended:{text:"Has ended",tone:"warn",hint:"It did not release the lock. That may be intended, as for a\
- unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function d_({state:e="\
-unknown",name:t}){let{text:n,tone:o,hint:s}=Up[e]??Up.unknown,r=e==="ended"&&t.includes(Gp);return l`<p class="holder-state" title=${s}><${ue} tone=${r?"calm":o}>${n}<//></p>`}function p_({lock:{expires_in:e,
-tied:t},at:n}){let o=E(n)+(e??0),s=o-st()<1?"now":`in ${Ne(o-st())}`;return l`${e!==null&&l`<span title=${Se(o)}>${s}</span>`}
+	</div>`}var em={running:{text:"Still runs",tone:"good",hint:"What took this lock has not ended."},ended:{text:"Has ended",tone:"warn",hint:"It did not release the lock. That may be intended, as for a\
+ unique job that waits."},unknown:{text:"Not known if it runs",tone:"calm",hint:"Its node does not answer, or cannot see it: a page of php-fpm, a remote worker, or an HTTP client."}};function v_({state:e="\
+unknown",name:t}){let{text:n,tone:o,hint:s}=em[e]??em.unknown,r=e==="ended"&&t.includes(nm);return l`<p class="holder-state" title=${s}><${fe} tone=${r?"calm":o}>${n}<//></p>`}function k_({lock:{expires_in:e,
+tied:t},at:n}){let o=N(n)+(e??0),s=o-lt()<1?"now":`in ${Oe(o-lt())}`;return l`${e!==null&&l`<span title=${Se(o)}>${s}</span>`}
 		${e===null&&(t?"with its job":"never")}
-		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function m_({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await we("POST","locks/force-release",{name:e,fence:n});return a.
-ok?{text:"Released the lock."}:a.fence?{text:"The lock has changed hands, and was not released. Look at its new holder.",bad:!0}:{text:"The lock was free already."}},r=l`<b><bdi>${Pl(e)}</bdi></b> is held by <bdi>${t}</bdi>.
+		${e!==null&&t&&l`<p class="muted">or with its job</p>`}`}function x_({lock:{name:e,owner:t,fence:n,holder:o}}){let s=async()=>{let a=await $e("POST","locks/force-release",{name:e,fence:n});return a.
+ok?{text:"Released the lock."}:a.fence?{text:"The lock has changed hands, and was not released. Look at its new holder.",bad:!0}:{text:"The lock was free already."}},r=l`<b><bdi>${Al(e)}</bdi></b> is held by <bdi>${t}</bdi>.
 		${" "}${o==="ended"?"What took it has ended.":"The holder is not stopped, and is not told."}
-		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;return l`<${tt} verb="Release" of=${e} style="small" act=${s} ask=${["Release this lock?",r]} />`}var h_=["pushed","done","failed","wait_p50","wait_p95","run_p50","run_p95"],Qp=({name:e,queue:t})=>e?{name:e}:{queue:t,unnamed:1},Kp=e=>j(ae("history/names",{range:e}),Te*2),Yp=(e,t)=>t?et(e.done*60/t):
-ce,Zp=({done:e,failed:t})=>t?`${et(Math.round(t*1e3/(e+t))/10)}%`:ce;function Xp(e,t){let n=e?.slower?.find(({name:o,queue:s})=>o===t.name&&s===t.queue);return n?`Slower since the reload: from ${re(n.
-before)} to ${re(n.after)}`:""}function em({params:e}){let t=Qn(e),n=Kp(t),o=h_.find(_=>_===e.order)??"done",s=Pt(e),{rows:r=[],other:a=null,seconds:i=0}=n.data??{},c=new Map(r.map(_=>[_,Xp(n.data,_)])),
-f=r.filter(_=>us(_.name||_.queue,e.match)).sort((_,x)=>(x[o]??-1)-(_[o]??-1)),d=!e.order&&!!n.data?.slower;d&&f.sort((_,x)=>+!c.get(_)-+!c.get(x)),a&&!e.match&&f.push(a);let m=(_,x,v)=>({title:_,order:x,
-style:`number w7 ${v}`,cell:O=>re(O[x])}),$=[{title:"Job class",cell:_=>_===a?l`<span class="muted">All others</span>`:l`<a class="row"
-						href=${A("name",{name:_.name,queue:_.name?"":_.queue,range:e.range})}>
-					${_.name?l`<${ut} name=${_.name} />`:l`<span class="muted">Unnamed in </span>${_.queue}`}
+		${" "}Others can take the lock at once, so the work that it guards may run twice at the same time.`;return l`<${Je} verb="Release" of=${e} style="small" act=${s} ask=${["Release this lock?",r]} />`}var S_=["pushed","done","failed","wait_p50","wait_p95","run_p50","run_p95"],om=({name:e,queue:t})=>e?{name:e}:{queue:t,unnamed:1},sm=e=>B(le("history/names",{range:e}),Te*2),rm=(e,t)=>t?nt(e.done*60/t):
+de,lm=({done:e,failed:t})=>t?`${nt(Math.round(t*1e3/(e+t))/10)}%`:de;function am(e,t){let n=e?.slower?.find(({name:o,queue:s})=>o===t.name&&s===t.queue);return n?`Slower since the reload: from ${ae(n.
+before)} to ${ae(n.after)}`:""}function im({params:e,overview:t}){let n=Kn(e),o=sm(n),s=S_.find(y=>y===e.order)??"done",r=Ct(e),{rows:a=[],other:i=null,seconds:c=0}=o.data??{},f=new Map(a.map(y=>[y,am(
+o.data,y)])),d=a.filter(y=>fs(y.name||y.queue,e.match)).sort((y,k)=>(k[s]??-1)-(y[s]??-1)),m=!e.order&&!!o.data?.slower;m&&d.sort((y,k)=>+!f.get(y)-+!f.get(k)),i&&!e.match&&d.push(i);let h=(y,k,O)=>({
+title:y,order:k,style:`number w7 ${O}`,cell:x=>ae(x[k])}),$=[{title:"Job class",cell:y=>y===i?l`<span class="muted">All others</span>`:l`<a class="row"
+						href=${E("name",{name:y.name,queue:y.name?"":y.queue,range:e.range})}>
+					${y.name?l`<${ot} name=${y.name} />`:l`<span class="muted">Unnamed in </span>${y.queue}`}
 				</a>
-				${c.get(_)&&l`<p class="remark warn">${c.get(_)}</p>`}`},{title:"Completed",order:"done",style:"number w7",cell:_=>M(_.done)},{title:"A minute",style:"number w6 large",cell:_=>Yp(_,i)},{title:"Fai\
-led",order:"failed",style:"number w6",cell:_=>_===a?M(_.failed):l`<${jn} n=${_.failed} tone="bad" label="failed"
-					href=${A("jobs",{state:"failed",...Qp(_)})} />`},{title:"Failure rate",style:"number w7 large muted",cell:Zp},m("Median wait","wait_p50","large"),m("Wait p95","wait_p95","medium"),m("Median run",
-"run_p50","medium"),m("Run p95","run_p95","small")],h=e.match?"No job has had such a class":`No jobs in the last ${t}`;return l`<${ge} title="Job classes">
+				${f.get(y)&&l`<p class="remark warn">${f.get(y)}</p>`}`},{title:"Completed",order:"done",style:"number w7",cell:y=>M(y.done)},{title:"A minute",style:"number w6 large",cell:y=>rm(y,c)},{title:"Fai\
+led",order:"failed",style:"number w6",cell:y=>y===i?M(y.failed):l`<${bn} n=${y.failed} tone="bad" label="failed"
+					href=${E("jobs",{state:"failed",...om(y)})} />`},{title:"Failure rate",style:"number w7 large muted",cell:lm},h("Median wait","wait_p50","large"),h("Wait p95","wait_p95","medium"),h("Median run",
+"run_p50","medium"),h("Run p95","run_p95","small"),We()&&{title:"Actions",style:"buttons w7 small",cell:y=>y.name&&l`<${Bi} name=${y.name} style="small" />`}],w=e.match?"No job has had such a class":`\
+No jobs in the last ${n}`;return l`<${be} title="Job classes">
 			<${St} label="Find a class" value=${e.match} />
-			<${Kn} range=${t} />
+			<${Yn} range=${n} />
 		<//>
+		<${hr} overview=${t} />
 		<${L}>
-			${!n.data&&l`<${ne} of=${n} />`}
-			${n.data&&f.length===0&&l`<${oe} title=${h}>
+			${!o.data&&l`<${ne} of=${o} />`}
+			${o.data&&d.length===0&&l`<${se} title=${w}>
 				Push jobs with the option <code>name</code>, and each kind gets a row here.
 				Laravel's jobs are named after their class.
 			<//>`}
-			${f.length>0&&l`
-				<${ye} label="Job classes" columns=${$} order=${d?void 0:o}
-					rows=${f.slice(s,s+at)}
-					id=${_=>`${_.queue} ${_.name}`} />
-				<${Et} from=${s} total=${f.length} />
+			${d.length>0&&l`
+				<${_e} label="Job classes" columns=${$} order=${m?void 0:s}
+					rows=${d.slice(r,r+it)}
+					id=${y=>`${y.queue} ${y.name}`} />
+				<${Nt} from=${r} total=${d.length} />
 			`}
-		<//>`}function tm({params:e}){let{name:t="",queue:n=""}=e,o=Qp(e),s=Qn(e),r=Es(s,o),a=uo(o),{data:i}=Kp(s),c=i?.rows.find(m=>m.name===t&&(t||m.queue===n)),f=c&&Xp(i,c),d=["Job classes",A("names",{range:e.
-range})];return l`<${ge} title=${t||`Unnamed in ${n}`} above=${d}>
-			<a class="button" href=${A("jobs",o)}>Show its jobs</a>
-			<${Kn} range=${s} />
+		<//>`}function cm({params:e,overview:t}){let{name:n="",queue:o=""}=e,s=om(e),r=Kn(e),a=Es(r,s),i=uo(s),{data:c}=sm(r),f=c?.rows.find(h=>h.name===n&&(n||h.queue===o)),d=f&&am(c,f),m=["Job classes",E(
+"names",{range:e.range})];return l`<${be} title=${n||`Unnamed in ${o}`} above=${m}>
+			<a class="button" href=${E("jobs",s)}>Show its jobs</a>
+			${n&&l`<${Bi} name=${n} />`}
+			<${Yn} range=${r} />
 		<//>
-		${f&&l`<${Q} tone="warn">${f}, in the median.<//>`}
+		${d&&l`<${U} tone="warn">${d}, in the median.<//>`}
 		<div class="figures">
-			<${Pe} label="Completed" value=${c?M(c.done):ce}
-				note="${c&&i?Yp(c,i.seconds):0} a minute"
-				href=${A("jobs",{state:"completed",...o})} />
-			<${Pe} label="Failed" value=${c?M(c.failed):ce}
-				note=${c?.failed?`${Zp(c)} of those that ended`:`in the last ${s}`}
-				tone=${c?.failed?"bad":void 0} href=${A("jobs",{state:"failed",...o})} />
-			<${Pe} label="Median wait" value=${re(c?.wait_p50??null)} note="half start sooner" />
-			<${Pe} label="Wait p95" value=${re(c?.wait_p95??null)} note="1 in 20 waits longer" />
-			<${Pe} label="Median run" value=${re(c?.run_p50??null)} note="half are quicker" />
-			<${Pe} label="Run p95" value=${re(c?.run_p95??null)} note="1 in 20 runs longer" />
+			<${Ne} label="Completed" value=${f?M(f.done):de}
+				note="${f&&c?rm(f,c.seconds):0} a minute"
+				href=${E("jobs",{state:"completed",...s})} />
+			<${Ne} label="Failed" value=${f?M(f.failed):de}
+				note=${f?.failed?`${lm(f)} of those that ended`:`in the last ${r}`}
+				tone=${f?.failed?"bad":void 0} href=${E("jobs",{state:"failed",...s})} />
+			<${Ne} label="Median wait" value=${ae(f?.wait_p50??null)} note="half start sooner" />
+			<${Ne} label="Wait p95" value=${ae(f?.wait_p95??null)} note="1 in 20 waits longer" />
+			<${Ne} label="Median run" value=${ae(f?.run_p50??null)} note="half are quicker" />
+			<${Ne} label="Run p95" value=${ae(f?.run_p95??null)} note="1 in 20 runs longer" />
 		</div>
-		<${Rs} history=${r} backlog=${!1} />
-		<${Ns} history=${r} />
-		<${fo} polled=${a} filter=${o} />`}var $_=4,nm={problem:"bad",warning:"warn",hint:"calm"};function om({overview:e}){let[t,n]=B(!1),o=e.problems,s=o.filter(({level:d})=>d!=="hint"),r=Math.min(Math.max(s.length,2),$_),a=s[0]?nm[s[0].level]:
-"good",i=s.length?`${H(s.length,"thing needs","things need")} attention`:"All is well",c=H(e.nodes.total,"node"),f=H(e.queues.total,"queue");return l`<section class="card health" aria-label="Health">
+		${n&&l`<${hr} overview=${t} name=${n} />`}
+		<${As} history=${a} backlog=${!1} />
+		<${Rs} history=${a} />
+		<${fo} polled=${i} filter=${s} />`}var T_=4,um={problem:"bad",warning:"warn",hint:"calm"};function fm({overview:e}){let[t,n]=j(!1),o=e.problems,s=o.filter(({level:d})=>d!=="hint"),r=Math.min(Math.max(s.length,2),T_),a=s[0]?um[s[0].level]:
+"good",i=s.length?`${W(s.length,"thing needs","things need")} attention`:"All is well",c=W(e.nodes.total,"node"),f=W(e.queues.total,"queue");return l`<section class="card health" aria-label="Health">
 		<header>
 			<h2 class=${a}><${zt} name=${a} />${i}</h2>
-			<div class="aside">${c} · ${f} · ${__(e)} · ${b_(e.backup)}</div>
+			<div class="aside">${c} · ${f} · ${P_(e)} · ${M_(e.backup)}</div>
 		</header>
-		${o.length>0&&l`<ul>${(t?o:o.slice(0,r)).map(g_)}</ul>`}
+		${o.length>0&&l`<ul>${(t?o:o.slice(0,r)).map(O_)}</ul>`}
 		${o.length>r&&l`<footer>
 			<button class="link" onClick=${()=>n(!t)}>
-				${t?"Show fewer":w_(s.length-r,o.length-Math.max(s.length,r))}
+				${t?"Show fewer":C_(s.length-r,o.length-Math.max(s.length,r))}
 			</button>
 		</footer>`}
-	</section>`}function g_({level:e,since:t,text:n,detail:o,advice:s,view:r}){let a=[o,s,e==="hint"?"":`it began ${Bn(t)}`].filter(Boolean).map(Oe);return l`<li class=${nm[e]}>
-		<p>${r?l`<a href=${`#/${r}`}>${Oe(n)}</a>`:l`<b>${Oe(n)}</b>`}${" "}
+	</section>`}function O_({level:e,since:t,text:n,detail:o,advice:s,view:r}){let a=[o,s,e==="hint"?"":`it began ${zn(t)}`].filter(Boolean).map(Me);return l`<li class=${um[e]}>
+		<p>${r?l`<a href=${`#/${r}`}>${Me(n)}</a>`:l`<b>${Me(n)}</b>`}${" "}
 			<span class="muted">${a.join(" ")}</span></p>
-	</li>`}function b_(e){return(e?`last backup ${Ne(e.age_seconds)} ago`:"no backup yet").replaceAll(" ","\xA0")}function __(e){let t=H(e.processes.total,"worker process","worker processes");if(e.remote_workers.
-total===0)return t;let n=H(e.remote_workers.total,"remote worker");return e.processes.total>0?`${t} \xB7 ${n}`:n}function w_(e,t){return`Show ${[e>0&&`${e} more`,t>0&&H(t,"hint")].filter(Boolean).join(
-", and ")}`}var y_={piled_up:"Rows pile up",unswept:"Nobody sweeps it"};function sm({list:e}){if(!e.total)return null;let{outboxes:t,total:n}=e;return l`<${L} title=${n===1?"Outbox":"Outboxes"} aside="Jobs that wait in a database">
-		<ul class="outboxes">${t.map(o=>l`<${v_} key=${o.name} outbox=${o} />`)}</ul>
+	</li>`}function M_(e){return(e?`last backup ${Oe(e.age_seconds)} ago`:"no backup yet").replaceAll(" ","\xA0")}function P_(e){let t=W(e.processes.total,"worker process","worker processes");if(e.remote_workers.
+total===0)return t;let n=W(e.remote_workers.total,"remote worker");return e.processes.total>0?`${t} \xB7 ${n}`:n}function C_(e,t){return`Show ${[e>0&&`${e} more`,t>0&&W(t,"hint")].filter(Boolean).join(
+", and ")}`}var N_={piled_up:"Rows pile up",unswept:"Nobody sweeps it"};function dm({list:e}){if(!e.total)return null;let{outboxes:t,total:n}=e;return l`<${L} title=${n===1?"Outbox":"Outboxes"} aside="Jobs that wait in a database">
+		<ul class="outboxes">${t.map(o=>l`<${E_} key=${o.name} outbox=${o} />`)}</ul>
 		${n>t.length&&l`<footer>
 			<span>${M(t.length)} of ${M(n)}. <code>pogod outbox ls</code> lists all.</span>
 		</footer>`}
-	<//>`}function v_({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:a,stale:i,receipts:c,trouble:f}=e,d=[[i?"Were waiting":"Waiting",a===null?ce:M(n)],["Refused",a===null?ce:
-M(o)],["Oldest row",r===null?ce:Ne(r)],["Receipts",M(c)]];return l`<li>
+	<//>`}function E_({outbox:e}){let{name:t,waiting:n,refused:o,refusal:s,oldest_age:r,swept_ago:a,stale:i,receipts:c,trouble:f}=e,d=[[i?"Were waiting":"Waiting",a===null?de:M(n)],["Refused",a===null?de:
+M(o)],["Oldest row",r===null?de:Oe(r)],["Receipts",M(c)]];return l`<li>
 		<div>
 			<div class="name">
 				<bdi>${t}</bdi>
-				${f&&l`<${ue} tone="warn">${y_[f]??f}<//>`}
+				${f&&l`<${fe} tone="warn">${N_[f]??f}<//>`}
 			</div>
-			<p class="muted"><${k_} outbox=${e} /></p>
+			<p class="muted"><${A_} outbox=${e} /></p>
 		</div>
-		<dl>${d.map(([m,$])=>l`<div><dt>${m}</dt><dd>${$}</dd></div>`)}</dl>
+		<dl>${d.map(([m,h])=>l`<div><dt>${m}</dt><dd>${h}</dd></div>`)}</dl>
 		${s&&l`<p class="refusal"><span class="muted">Refused:</span> <bdi>${s}</bdi></p>`}
-	</li>`}function k_({outbox:{swept_ago:e,stale:t,sweeper:n}}){return e===null?l`<b>Never swept</b>`:t?l`<b>Not swept for ${Ne(e)}</b>, last by <bdi>${n}</bdi>`:l`Swept ${Ne(e)} ago by <bdi>${n}</bdi>`}var x_=[["reload","Since reload"],["1h","Hour"],["24h","Day"],["168h","Week"]],S_=["failed","requests","p50","p95"],rm=5;function lm({params:e}){let{since:t="1h",route:n=""}=e,o=j(ae("pages",{since:t,
-route:n}),["reload","1h"].includes(t)?$e:lt),{data:s}=o,r=n?["Pages",A("pages",{since:e.since})]:void 0,a=l`<${ge} title=${n||"Pages"} above=${r}>
+	</li>`}function A_({outbox:{swept_ago:e,stale:t,sweeper:n}}){return e===null?l`<b>Never swept</b>`:t?l`<b>Not swept for ${Oe(e)}</b>, last by <bdi>${n}</bdi>`:l`Swept ${Oe(e)} ago by <bdi>${n}</bdi>`}var R_=[["reload","Since reload"],["1h","Hour"],["24h","Day"],["168h","Week"]],L_=["failed","requests","p50","p95"],pm=5;function mm({params:e}){let{since:t="1h",route:n=""}=e,o=B(le("pages",{since:t,
+route:n}),["reload","1h"].includes(t)?ge:Ue),{data:s}=o,r=n?["Pages",E("pages",{since:e.since})]:void 0,a=l`<${be} title=${n||"Pages"} above=${r}>
 		${!n&&l`<${St} label="Find a route" value=${e.match} />`}
-		<${En} label="Time range" options=${x_} param="since" value=${t} />
+		<${An} label="Time range" options=${R_} param="since" value=${t} />
 	<//>`;return s?l`${a}
-		${s.missing.map(({node:i,reason:c})=>l`<${Q} tone="warn">
-			<b>The pages of node ${i} are missing.</b> ${Oe(c)}
+		${s.missing.map(({node:i,reason:c})=>l`<${U} tone="warn">
+			<b>The pages of node ${i} are missing.</b> ${Me(c)}
 		<//>`)}
-		<${fm} sums=${s.total} label="Requests" note="since ${Se(E(s.since))}" />
-		<${T_} pages=${s} params=${e} />
-		${s.errors.length>0&&l`<${O_} errors=${s.errors.filter(i=>cm(i,e))} />`}
-		<${C_} range=${M_(s.since)} route=${n} />
-		${s.nodes.length+s.missing.length>1&&l`<${P_} nodes=${s.nodes} />`}`:l`${a}<${ne} of=${o} />`}function am({pages:e}){if(e.requests===0&&e.failed_since_reload===0)return null;let t=e.missing.length>0?
-`${H(e.missing.length,"node is","nodes are")} missing`:`in the last ${e.seconds/60} minutes`;return l`<${fm} sums=${e} label="Pages" note=${t} href=${A("pages")} />`}var im=({method:e,route:t})=>`${e}\
- ${t}`,cm=(e,t)=>us(im(e),t.match),um=({failed:e,requests:t})=>e?Po(e/t):ce;function fm({sums:e,label:t,note:n,href:o}){return l`<div class="figures four">
-		<${Pe} label=${t} value=${M(e.requests)} note=${n} href=${o} />
-		<${Pe} label="Failed pages" value=${M(e.failed)} tone=${e.failed?"bad":void 0}
-			note=${e.failed?`${um(e)} of them`:"no 5xx"} href=${o} />
-		<${Pe} label="Median page time" value=${re(e.p50)} note="half are quicker" href=${o} />
-		<${Pe} label="Page time p95" value=${re(e.p95)} note="1 in 20 takes longer" href=${o} />
-	</div>`}var dm=[{title:"Requests",order:"requests",style:"number w6 small",cell:e=>M(e.requests)},{title:"Failed",order:"failed",style:"number w6",cell:({failed:e})=>e?l`<b class="bad">${M(e)}</b>`:l`<span class="faint">0</span>`},
-{title:"Failure rate",style:"number w7 medium muted",cell:um},{title:"Median",order:"p50",style:"number w6 medium",cell:e=>re(e.p50)},{title:"p95",order:"p95",style:"number w6",cell:e=>re(e.p95)}];function pm({
-route:e}){return l`<a class="row route" href=${_e({route:e.route,match:"",from:""})}>
+		<${_m} sums=${s.total} label="Requests" note="since ${Se(N(s.since))}" />
+		<${q_} pages=${s} params=${e} />
+		${s.errors.length>0&&l`<${F_} errors=${s.errors.filter(i=>gm(i,e))} />`}
+		<${I_} range=${D_(s.since)} route=${n} />
+		${s.nodes.length+s.missing.length>1&&l`<${W_} nodes=${s.nodes} />`}`:l`${a}<${ne} of=${o} />`}function $m({pages:e}){if(e.requests===0&&e.failed_since_reload===0)return null;let t=e.missing.length>0?
+`${W(e.missing.length,"node is","nodes are")} missing`:`in the last ${e.seconds/60} minutes`;return l`<${_m} sums=${e} label="Pages" note=${t} href=${E("pages")} />`}var hm=({method:e,route:t})=>`${e}\
+ ${t}`,gm=(e,t)=>fs(hm(e),t.match),bm=({failed:e,requests:t})=>e?Co(e/t):de;function _m({sums:e,label:t,note:n,href:o}){return l`<div class="figures four">
+		<${Ne} label=${t} value=${M(e.requests)} note=${n} href=${o} />
+		<${Ne} label="Failed pages" value=${M(e.failed)} tone=${e.failed?"bad":void 0}
+			note=${e.failed?`${bm(e)} of them`:"no 5xx"} href=${o} />
+		<${Ne} label="Median page time" value=${ae(e.p50)} note="half are quicker" href=${o} />
+		<${Ne} label="Page time p95" value=${ae(e.p95)} note="1 in 20 takes longer" href=${o} />
+	</div>`}var wm=[{title:"Requests",order:"requests",style:"number w6 small",cell:e=>M(e.requests)},{title:"Failed",order:"failed",style:"number w6",cell:({failed:e})=>e?l`<b class="bad">${M(e)}</b>`:l`<span class="faint">0</span>`},
+{title:"Failure rate",style:"number w7 medium muted",cell:bm},{title:"Median",order:"p50",style:"number w6 medium",cell:e=>ae(e.p50)},{title:"p95",order:"p95",style:"number w6",cell:e=>ae(e.p95)}];function ym({
+route:e}){return l`<a class="row route" href=${ye({route:e.route,match:"",from:""})}>
 		<span class="muted">${e.method}</span> <bdi>${e.route}</bdi>
-	</a>`}function T_({pages:{routes:e,other:t},params:n}){let o=S_.find(i=>i===n.order)??"failed",s=Pt(n),r=e.filter(i=>cm(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
-guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${pm} route=${i} />`:l`<span class="muted">All others</span>`},...dm];return l`<${L}>
-		${r.length===0&&l`<${oe} title=${n.match?"No such route":"No pages in this time"}>
+	</a>`}function q_({pages:{routes:e,other:t},params:n}){let o=L_.find(i=>i===n.order)??"failed",s=Ct(n),r=e.filter(i=>gm(i,n)).sort((i,c)=>(c[o]??-1)-(i[o]??-1));t&&!n.match&&r.push({...t,method:"",route:"",
+guessed:!1});let a=[{title:"Route",cell:i=>i.route?l`<${ym} route=${i} />`:l`<span class="muted">All others</span>`},...wm];return l`<${L}>
+		${r.length===0&&l`<${se} title=${n.match?"No such route":"No pages in this time"}>
 			Each request that PHP answers is counted here. Static files and WebSockets are not.
 		<//>`}
 		${r.length>0&&l`
-			<${ye} label="Routes" columns=${a} order=${o} rows=${r.slice(s,s+at)}
-				id=${i=>`${i.guessed} ${im(i)}`} />
-			<${Et} from=${s} total=${r.length} />
+			<${_e} label="Routes" columns=${a} order=${o} rows=${r.slice(s,s+it)}
+				id=${i=>`${i.guessed} ${hm(i)}`} />
+			<${Nt} from=${s} total=${r.length} />
 		`}
 		${r.some(i=>i.guessed)&&l`<footer>
 			<p>Some routes are guessed from paths. A page names its own with <code>pogo_page_route()</code>.</p>
 		</footer>`}
-	<//>`}function O_({errors:e}){let[t,n]=B(!1),o=pe(null),s=pe(e);if(cs(o.current)||(s.current=e),e.length===0)return null;let r=e.length>rm&&l`<button class="link" onClick=${()=>n(!t)}>
+	<//>`}function F_({errors:e}){let[t,n]=j(!1),o=ue(null),s=ue(e);if(us(o.current)||(s.current=e),e.length===0)return null;let r=e.length>pm&&l`<button class="link" onClick=${()=>n(!t)}>
 		${t?"Show fewer":`Show all ${M(e.length)}`}
 	</button>`;return l`<${L} title="Latest errors" aside=${r}>
 		<ul class="page-errors" ref=${o}>
-			${(t?s.current:s.current.slice(0,rm)).map(a=>l`<li>
+			${(t?s.current:s.current.slice(0,pm)).map(a=>l`<li>
 				<div>
-					<${ue} tone="bad">${a.status}${a.status<500&&", cut off"}<//>
-					<${pm} route=${a} />
-					<span class="muted"><${fe} at=${a.at} /> on <bdi>${a.node}</bdi></span>
+					<${fe} tone="bad">${a.status}${a.status<500&&", cut off"}<//>
+					<${ym} route=${a} />
+					<span class="muted"><${ie} at=${a.at} /> on <bdi>${a.node}</bdi></span>
 				</div>
 				<p class=${a.message?"":"muted"}>${a.message||"The page gave no reason."}</p>
 			</li>`)}
 		</ul>
-	<//>`}function M_(e){let t=(st()-E(e))/3600;return t>24.5?"week":t>1.05?"day":"hour"}function C_({range:e,route:t}){let n=j(ae("history/pages",{range:e,route:t}),e==="hour"?Te*2:lt),{data:o}=n,s=je(()=>o&&
-Li(o,o.requests),[o]);if(!o||!s)return l`<div class="plots absent"><${ne} of=${n} /></div>`;let r={times:s.times,marks:o.marks},a=[{label:"Requests",colour:"accent",values:s.perMinute(o.requests),filled:!0},
+	<//>`}function D_(e){let t=(lt()-N(e))/3600;return t>24.5?"week":t>1.05?"day":"hour"}function I_({range:e,route:t}){let n=B(le("history/pages",{range:e,route:t}),e==="hour"?Te*2:Ue),{data:o}=n,s=Ve(()=>o&&
+Di(o,o.requests),[o]);if(!o||!s)return l`<div class="plots absent"><${ne} of=${n} /></div>`;let r={times:s.times,marks:o.marks},a=[{label:"Requests",colour:"accent",values:s.perMinute(o.requests),filled:!0},
 {label:"Failed",colour:"bad",values:s.perMinute(o.failed)}],i=[{label:"p95",colour:"faint",values:s.cut(o.p95)},{label:"Median",colour:"accent",values:s.cut(o.p50)}];return l`<div class="plots">
-		<${Ln} ...${r} title="Pages a minute" lines=${a} format=${et} tick=${Wn} />
-		<${Ln} ...${r} title="Page time" lines=${i} format=${re} tick=${re} log />
-	</div>`}function P_({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${fe} at=${n.since} />`},...dm.map(n=>({...n,order:void 0}))];
+		<${Dn} ...${r} title="Pages a minute" lines=${a} format=${nt} tick=${jn} />
+		<${Dn} ...${r} title="Page time" lines=${i} format=${ae} tick=${ae} log />
+	</div>`}function W_({nodes:e}){let t=[{title:"Node",cell:n=>l`<bdi>${n.node}</bdi>`},{title:"Since",style:"number w8 large muted",cell:n=>l`<${ie} at=${n.since} />`},...wm.map(n=>({...n,order:void 0}))];
 return l`<${L} title="By node">
-		<${ye} label="Pages by node" columns=${t} rows=${e}
+		<${_e} label="Pages by node" columns=${t} rows=${e}
 			id=${n=>n.node} />
-	<//>`}function mm({params:e,overview:t}){let n=Qn(e),o=Es(n),s=j(n==="hour"?"":"history?range=hour",$e*5),r=o.data?.step===10?o.data:s.data,a=j("queues?order=wait&limit=6",$e*2),i=uo({}),{jobs:c,oldest:f}=t;
-return l`<${ge} title="Overview"><${Kn} range=${n} /><//>
-		<${om} overview=${t} />
+	<//>`}function vm({params:e,overview:t}){let n=Kn(e),o=Es(n),s=B(n==="hour"?"":"history?range=hour",ge*5),r=o.data?.step===10?o.data:s.data,a=B("queues?order=wait&limit=6",ge*2),i=uo({}),{jobs:c,oldest:f}=t;
+return l`<${be} title="Overview"><${Yn} range=${n} /><//>
+		<${fm} overview=${t} />
 		<div class="figures">
-			<${Pe} label="Pushed" value=${et(Sl(r,"pushed"))}
-				note="jobs a minute" href=${A("names")} />
-			<${Pe} label="Completed" value=${et(Sl(r,"done"))}
-				note="jobs a minute" href=${A("jobs",{state:"completed"})} />
-			<${Pe} label="Ready" value=${M(c.ready)}
-				note="and ${M(c.delayed)} delayed" href=${A("jobs",{state:"ready"})} />
-			<${Pe} label="Oldest wait" value=${f?rt(f.since):ce}
+			<${Ne} label="Pushed" value=${nt(Ol(r,"pushed"))}
+				note="jobs a minute" href=${E("names")} />
+			<${Ne} label="Completed" value=${nt(Ol(r,"done"))}
+				note="jobs a minute" href=${E("jobs",{state:"completed"})} />
+			<${Ne} label="Ready" value=${M(c.ready)}
+				note="and ${M(c.delayed)} delayed" href=${E("jobs",{state:"ready"})} />
+			<${Ne} label="Oldest wait" value=${f?at(f.since):de}
 				note=${f?`in ${f.queue}`:c.ready?"all are paused or parked":"no job waits"}
-				href=${f?A("queue",{name:f.queue}):A("queues")} />
-			<${Pe} label=${xt.reserved} value=${M(c.reserved)}
-				note="on ${E_(t)}" href=${A("workers")} />
-			<${Pe} label="Failed" value=${M(c.failed)} tone=${c.failed?"bad":void 0}
-				note="${et(Sl(r,"failed"))} more a minute" href=${A("jobs",{state:"failed"})} />
+				href=${f?E("queue",{name:f.queue}):E("queues")} />
+			<${Ne} label=${xt.reserved} value=${M(c.reserved)}
+				note="on ${B_(t)}" href=${E("workers")} />
+			<${Ne} label="Failed" value=${M(c.failed)} tone=${c.failed?"bad":void 0}
+				note="${nt(Ol(r,"failed"))} more a minute" href=${E("jobs",{state:"failed"})} />
 		</div>
-		<${am} pages=${t.pages} />
-		<${sm} list=${t.outboxes} />
+		<${hr} overview=${t} />
+		<${$m} pages=${t.pages} />
+		<${dm} list=${t.outboxes} />
 		<div class="halves">
 			<${L} title="Queues, by oldest wait"
-					aside=${l`<a href=${A("queues",{order:"wait"})}>All queues</a>`}>
+					aside=${l`<a href=${E("queues",{order:"wait"})}>All queues</a>`}>
 				${!a.data&&l`<${ne} of=${a} />`}
-				${a.data?.total===0&&l`<${qi} />`}
+				${a.data?.total===0&&l`<${Hi} />`}
 				${!!a.data?.total&&l`
-					<${Di} queues=${a.data.queues} unserved=${t.unserved} brief byWait />
+					<${ji} queues=${a.data.queues} unserved=${t.unserved} brief byWait />
 				`}
 			<//>
 			<${fo} polled=${i} />
 		</div>
-		<${Rs} history=${o} />
-		<${Ns} history=${o} />`}function E_(e){let t=H(e.processes.total,"process","processes"),n=e.remote_workers.total;return n===0?t:e.processes.total>0?`${t}, ${M(n)} remote`:H(n,"remote worker")}var hm={running:["Running","accent"],ok:["Succeeded","good"],failed:["Failed","bad"],cut_off:["Cut off","bad"],unknown:["Result unknown","calm"]},R_=({id:e})=>A("scheduled-task",{id:e});function $m({task:e}){
-return e.paused?l`<${ue} tone="warn">Paused<//>`:e.hanging_since?l`<${ue} tone="bad">Hanging<//>`:e.failing_since?l`<${ue} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${ue} tone="bad">Overdue<//>`}function N_({
-task:{last_run:e,skipped_at:t}}){if(t&&(!e||e.ended_at&&E(t)>E(e.started_at)))return l`Skipped<p class="muted"><${fe} at=${t} /></p>`;if(!e)return l`<span class="faint">${ce}</span>`;let[n,o]=hm[e.outcome];
-return l`<span class=${o}>${n}</span><p class="muted"><${fe} at=${e.started_at} /></p>`}var A_=[{title:"Task",cell:e=>l`<div class="with-badge">
-				<a class="row" href=${R_(e)}><${ut} name=${e.name} /></a>
-				<${$m} task=${e} />
+		<${As} history=${o} />
+		<${Rs} history=${o} />`}function B_(e){let t=W(e.processes.total,"process","processes"),n=e.remote_workers.total;return n===0?t:e.processes.total>0?`${t}, ${M(n)} remote`:W(n,"remote worker")}var km={running:["Running","accent"],ok:["Succeeded","good"],failed:["Failed","bad"],cut_off:["Cut off","bad"],unknown:["Result unknown","calm"]},H_=({id:e})=>E("scheduled-task",{id:e});function xm({task:e}){
+return e.paused?l`<${fe} tone="warn">Paused<//>`:e.hanging_since?l`<${fe} tone="bad">Hanging<//>`:e.failing_since?l`<${fe} tone="bad">Failing<//>`:e.stayed_out_at&&l`<${fe} tone="bad">Overdue<//>`}function j_({
+task:{last_run:e,skipped_at:t}}){if(t&&(!e||e.ended_at&&N(t)>N(e.started_at)))return l`Skipped<p class="muted"><${ie} at=${t} /></p>`;if(!e)return l`<span class="faint">${de}</span>`;let[n,o]=km[e.outcome];
+return l`<span class=${o}>${n}</span><p class="muted"><${ie} at=${e.started_at} /></p>`}var z_=[{title:"Task",cell:e=>l`<div class="with-badge">
+				<a class="row" href=${H_(e)}><${ot} name=${e.name} /></a>
+				<${xm} task=${e} />
 			</div>
 			<p class="arguments"><bdi>${e.rule}</bdi></p>
-			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${N_} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
-ended_at?re(e.duration_ms/1e3):ce},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&E(e)<=st()?"due":l`<${fe} at=${e} />`}];function Bi({schedule:e,params:t}){let n=Pt({from:t["tasks-from"]??""}),
-o={schedule:e,match:t.task,limit:at,offset:n||""},s=j(ae("scheduled-tasks",o),Te),r=s.data;if(!s.problem&&!r?.total&&!t.task)return null;let a=l`<${St} label="Find a task" param="task" page="tasks-from" value=${t.
+			${e.problem&&l`<p class="arguments"><bdi class="bad">${e.problem}</bdi></p>`}`},{title:"Last run",style:"w8 medium",cell:e=>l`<${j_} task=${e} />`},{title:"Took",style:"number w6 large",cell:({last_run:e})=>e?.
+ended_at?ae(e.duration_ms/1e3):de},{title:"Next",style:"number w8",cell:({next_at:e})=>e&&N(e)<=lt()?"due":l`<${ie} at=${e} />`}];function Ui({schedule:e,params:t}){let n=Ct({from:t["tasks-from"]??""}),
+o={schedule:e,match:t.task,limit:it,offset:n||""},s=B(le("scheduled-tasks",o),Te),r=s.data;if(!s.problem&&!r?.total&&!t.task)return null;let a=l`<${St} label="Find a task" param="task" page="tasks-from" value=${t.
 task} />`;return l`<${L} title="Scheduled tasks" aside=${a}>
 		${!r&&l`<${ne} of=${s} />`}
-		${r?.total===0&&l`<${oe} title="No scheduled task has such a name" />`}
+		${r?.total===0&&l`<${se} title="No scheduled task has such a name" />`}
 		${!!r?.total&&l`
-			<${ye} label="Scheduled tasks" columns=${A_} rows=${r.tasks}
+			<${_e} label="Scheduled tasks" columns=${z_} rows=${r.tasks}
 				id=${i=>i.id} />
-			<${Et} from=${n} total=${r.total} param="tasks-from" />
+			<${Nt} from=${n} total=${r.total} param="tasks-from" />
 		`}
 		${r?.full&&l`<footer>
 			<span class="warn">pogod lists no more tasks than these. Further ones run, but are not watched.</span>
 		</footer>`}
-	<//>`}function gm({params:{id:e=""}}){let t=j(ie("scheduled-tasks",e),$e*2);if(!t.data||t.problem?.status===404)return l`<${ge} title="Scheduled task" above=${["Schedules",A("schedules")]} />
-			<${ne} of=${t} />`;let{task:n,runs:o}=t.data,s=A("schedule",{name:n.schedule}),r=n.schedule.startsWith("remote/"),a=[["What",n.detail&&l`<code><bdi>${n.detail}</bdi></code>`],["Rule",l`<code><bdi>${n.
-rule}</bdi></code>`],["Next",n.next_at&&`${Se(E(n.next_at))}, ${Bn(n.next_at)}`],["Schedule",r?n.schedule:l`<a href=${s}>${n.schedule}</a>`],["Runs",M(n.runs)],["Failed",n.failed>0&&M(n.failed)],["Han\
-ging since",n.hanging_since&&Se(E(n.hanging_since))],["Failing since",n.failing_since&&Se(E(n.failing_since))],["Last skipped",n.skipped_at&&`${Bn(n.skipped_at)}: ${n.skip_reason}`]],i=o.find(c=>c.error)??
-o.find(c=>c.ended_at);return l`<${ge} title=${n.name} above=${["Schedules",A("schedules")]}
-			badge=${l`<${$m} task=${n} />`}>
-			<${L_} task=${n} />
+	<//>`}function Sm({params:{id:e=""}}){let t=B(oe("scheduled-tasks",e),ge*2);if(!t.data||t.problem?.status===404)return l`<${be} title="Scheduled task" above=${["Schedules",E("schedules")]} />
+			<${ne} of=${t} />`;let{task:n,runs:o}=t.data,s=E("schedule",{name:n.schedule}),r=n.schedule.startsWith("remote/"),a=[["What",n.detail&&l`<code><bdi>${n.detail}</bdi></code>`],["Rule",l`<code><bdi>${n.
+rule}</bdi></code>`],["Next",n.next_at&&`${Se(N(n.next_at))}, ${zn(n.next_at)}`],["Schedule",r?n.schedule:l`<a href=${s}>${n.schedule}</a>`],["Runs",M(n.runs)],["Failed",n.failed>0&&M(n.failed)],["Han\
+ging since",n.hanging_since&&Se(N(n.hanging_since))],["Failing since",n.failing_since&&Se(N(n.failing_since))],["Last skipped",n.skipped_at&&`${zn(n.skipped_at)}: ${n.skip_reason}`]],i=o.find(c=>c.error)??
+o.find(c=>c.ended_at);return l`<${be} title=${n.name} above=${["Schedules",E("schedules")]}
+			badge=${l`<${xm} task=${n} />`}>
+			<${V_} task=${n} />
 		<//>
-		${n.stayed_out_at&&l`<${Q} tone="bad">
-			<b>It is overdue: it was due at ${Se(E(n.stayed_out_at))}, and has not run.</b>${" "}
+		${n.stayed_out_at&&l`<${U} tone="bad">
+			<b>It is overdue: it was due at ${Se(N(n.stayed_out_at))}, and has not run.</b>${" "}
 			${r?"Check that its scheduler runs, and reaches pogod.":l`<a href=${s}>The runs of its schedule</a> may show why.`}
 		<//>`}
 		<div class="job">
 			<${L} title="Runs">
-				${o.length===0&&l`<${oe} title="It has not run yet">
+				${o.length===0&&l`<${se} title="It has not run yet">
 					Its runs will show here, each with its output.
 				<//>`}
 				${o.length>0&&l`<ol class="timeline">
-					${o.map(c=>l`<${F_} key=${c.started_at} run=${c} open=${c===i} />`)}
+					${o.map(c=>l`<${U_} key=${c.started_at} run=${c} open=${c===i} />`)}
 				</ol>`}
 			<//>
 			<div class="stack">
 				<${L} title="Details"><${Zt} rows=${a} /><//>
 			</div>
-		</div>`}function L_({task:e}){return l`<${tt} verb="Forget" act=${async()=>(await we("DELETE",ie("scheduled-tasks",e.id)),lo(A("schedules")),{text:`Forgot ${e.name}.`})} ask=${["Forget the runs of t\
-his task?","That ends its notice. The task goes on running, and is listed again without its earlier runs.","Keep them"]} />`}function F_({run:e,open:t}){let[n,o]=hm[e.outcome];return l`<li class="event-${o}">
+		</div>`}function V_({task:e}){return l`<${Je} verb="Forget" act=${async()=>(await $e("DELETE",oe("scheduled-tasks",e.id)),ao(E("schedules")),{text:`Forgot ${e.name}.`})} ask=${["Forget the runs of t\
+his task?","That ends its notice. The task goes on running, and is listed again without its earlier runs.","Keep them"]} />`}function U_({run:e,open:t}){let[n,o]=km[e.outcome];return l`<li class="event-${o}">
 		<header>
-			<h3>${n} <span class="muted">${e.ended_at&&`after ${re(e.duration_ms/1e3)}`}</span></h3>
-			<span class="muted">${Se(E(e.started_at))}</span>
+			<h3>${n} <span class="muted">${e.ended_at&&`after ${ae(e.duration_ms/1e3)}`}</span></h3>
+			<span class="muted">${Se(N(e.started_at))}</span>
 		</header>
-		<${Nn} text=${e.error} open=${t} />
-		<${$s} text=${e.output} open=${t} />
-	</li>`}function bm({schedule:{name:e,backfill_from:t,missed_reason:n}}){let{data:o}=j(t?ie("schedules",e,"missed"):"",Te),[s,r]=[o?.slots[0],o?.slots.at(-1)];if(!o||!s||!r)return null;let a=H(o.slots.length,
-"run"),i=s===r?`of ${Se(E(s))}`:`from ${Se(E(s))} to ${Se(E(r))}`,c=async()=>{let{ids:m}=await we("POST",ae(ie("schedules",e,"backfill-missed"),{from:s,to:r}));return{text:`Pushed ${H(m.length,"job")}\
- of ${e}.`}},f=[`Back-fill ${a} of ${e}?`,`Each run ${i} is pushed now, the oldest first.`,"Cancel"],d=l`<${tt} verb="Back-fill ${a}" act=${c} ask=${f} style="primary" />`;return l`<${L} title="Missed runs" aside=${Xe()&&
+		<${Ln} text=${e.error} open=${t} />
+		<${gs} text=${e.output} open=${t} />
+	</li>`}function Tm({schedule:{name:e,backfill_from:t,missed_reason:n}}){let{data:o}=B(t?oe("schedules",e,"missed"):"",Te),[s,r]=[o?.slots[0],o?.slots.at(-1)];if(!o||!s||!r)return null;let a=W(o.slots.length,
+"run"),i=s===r?`of ${Se(N(s))}`:`from ${Se(N(s))} to ${Se(N(r))}`,c=async()=>{let{ids:m}=await $e("POST",le(oe("schedules",e,"backfill-missed"),{from:s,to:r}));return{text:`Pushed ${W(m.length,"job")}\
+ of ${e}.`}},f=[`Back-fill ${a} of ${e}?`,`Each run ${i} is pushed now, the oldest first.`,"Cancel"],d=l`<${Je} verb="Back-fill ${a}" act=${c} ask=${f} style="primary" />`;return l`<${L} title="Missed runs" aside=${We()&&
 d}>
 		<p class="inside">
 			${o.more?"The first ":""}${a} ${i} did not take place: ${n}.${" "}
 			<span class="muted">Back-fill only if that work is still needed.</span>
 		</p>
-	<//>`}var _m=new Map([["ok",["Succeeded","good"]],["failed",["Failed","bad"]],["running",["Running","accent"]],["waiting",["Waiting","calm"]],["stopped",["Stopped","warn"]],["deleted",["Deleted","warn"]]]);
-function wm({cron:e,every:t,at:n,timezone:o}){return t?`every ${t.replace(/(?<=[hm])0[ms]/g,"")}`:e?`${e} (${o})`:`once, at ${n} (${o})`}var ym=e=>!!(e.failing_since||e.refused||e.uncomputable),Hi=e=>ym(
-e)||e.troubled_tasks>0;function vm({schedule:e}){return e.paused?l`<${ue} tone="warn">Paused<//>`:ym(e)?l`<${ue} tone="bad">Failing<//>`:Hi(e)&&l`<${ue} tone="bad">${H(e.troubled_tasks,"task")} in trouble<//>`}
-function km({schedule:{name:e,queue:t,paused:n},style:o}){return l`<${tt} verb="Run now" of=${e} act=${async()=>{let{id:r}=await we("POST",ie("schedules",e,"run"));return{text:`Pushed the job of ${e}.`,
-href:Ge({queue:t,id:r})}}} style=${o??"primary"} />
-		<${Ks} kind="schedules" name=${e} paused=${n} style=${o} />`}function xm({upcoming:e,name:t}){let n=e?.schedules.find(r=>r.name===t);if(!e||!n)return null;let o=`${n.more?"At least ":""}${H(n.count,
+	<//>`}var Om=new Map([["ok",["Succeeded","good"]],["failed",["Failed","bad"]],["running",["Running","accent"]],["waiting",["Waiting","calm"]],["stopped",["Stopped","warn"]],["deleted",["Deleted","warn"]]]);
+function Mm({cron:e,every:t,at:n,timezone:o}){return t?`every ${t.replace(/(?<=[hm])0[ms]/g,"")}`:e?`${e} (${o})`:`once, at ${n} (${o})`}var Pm=e=>!!(e.failing_since||e.refused||e.uncomputable),Ji=e=>Pm(
+e)||e.troubled_tasks>0;function Cm({schedule:e}){return e.paused?l`<${fe} tone="warn">Paused<//>`:Pm(e)?l`<${fe} tone="bad">Failing<//>`:Ji(e)&&l`<${fe} tone="bad">${W(e.troubled_tasks,"task")} in trouble<//>`}
+function Nm({schedule:{name:e,queue:t,paused:n},style:o}){return l`<${Je} verb="Run now" of=${e} act=${async()=>{let{id:r}=await $e("POST",oe("schedules",e,"run"));return{text:`Pushed the job of ${e}.`,
+href:Be({queue:t,id:r})}}} style=${o??"primary"} />
+		<${Ys} kind="schedules" name=${e} paused=${n} style=${o} />`}function Em({upcoming:e,name:t}){let n=e?.schedules.find(r=>r.name===t);if(!e||!n)return null;let o=`${n.more?"At least ":""}${W(n.count,
 "run")} in the next 24 hours`,s=[...n.quarters].map((r,a)=>r==="1"?`M${a} 0h1v1h-1z`:"").join("");return l`<svg class="day" viewBox="0 0 96 1" preserveAspectRatio="none" role="img" aria-label=${o}>
 		<title>${o}</title>
 		<path d=${s} />
-	</svg>`}function Sm({upcoming:e}){let t=e?[32,64].map(n=>`${Gs(e.from+n*e.step)} ${Dr()}`):[];return l`<span class="hours">${["Now",...t,"+24 h"].map(n=>l`<span>${n}</span>`)}</span>`}function Tm({params:e}){
-let t=j("schedules",Te),n=j("schedules/upcoming",lt*4),o=Pt(e),s=(t.data?.schedules??[]).filter(c=>us(c.name,e.match)).sort((c,f)=>Number(Hi(f)||f.paused)-Number(Hi(c)||c.paused)),a=[{title:"Schedule",
+	</svg>`}function Am({upcoming:e}){let t=e?[32,64].map(n=>`${Qs(e.from+n*e.step)} ${Ir()}`):[];return l`<span class="hours">${["Now",...t,"+24 h"].map(n=>l`<span>${n}</span>`)}</span>`}function Rm({params:e}){
+let t=B("schedules",Te),n=B("schedules/upcoming",Ue*4),o=Ct(e),s=(t.data?.schedules??[]).filter(c=>fs(c.name,e.match)).sort((c,f)=>Number(Ji(f)||f.paused)-Number(Ji(c)||c.paused)),a=[{title:"Schedule",
 cell:c=>l`<div class="with-badge">
-					<a class="row" href=${A("schedule",{name:c.name})}>${c.name}</a>
-					<${vm} schedule=${c} />
+					<a class="row" href=${E("schedule",{name:c.name})}>${c.name}</a>
+					<${Cm} schedule=${c} />
 				</div>
-				<p class="arguments">${wm(c)}</p>`},{title:"Last run",style:"w8 large",cell:({last_run:c})=>{let[f,d]=_m.get(c?.outcome??"")??[ce,"faint"];return l`<span class=${d}>${f}</span>
-			${c&&l`<p class="muted"><${fe} at=${c.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:c=>l`<${fe} at=${c.next_at} />`},{title:l`<${Sm} upcoming=${n.data} />`,style:"quarter medium",cell:c=>l`<${xm} upcoming=${n.
-data} name=${c.name} />`},Xe()&&{title:"Actions",style:"buttons w11 medium",cell:c=>l`<${km} schedule=${c} style="small" />`}],i=e.match?l`<${oe} title="No schedule has such a name">Try a shorter part of it.<//>`:
-l`<${oe} title="No schedules yet">
+				<p class="arguments">${Mm(c)}</p>`},{title:"Last run",style:"w8 large",cell:({last_run:c})=>{let[f,d]=Om.get(c?.outcome??"")??[de,"faint"];return l`<span class=${d}>${f}</span>
+			${c&&l`<p class="muted"><${ie} at=${c.ended_at} /></p>`}`}},{title:"Next",style:"number w8",cell:c=>l`<${ie} at=${c.next_at} />`},{title:l`<${Am} upcoming=${n.data} />`,style:"quarter medium",cell:c=>l`<${Em} upcoming=${n.
+data} name=${c.name} />`},We()&&{title:"Actions",style:"buttons w11 medium",cell:c=>l`<${Nm} schedule=${c} style="small" />`}],i=e.match?l`<${se} title="No schedule has such a name">Try a shorter part of it.<//>`:
+l`<${se} title="No schedules yet">
 			Add a <code>[[schedule]]</code> to pogod.toml, and run <code>pogod config reload</code>.
-		<//>`;return l`<${ge} title="Schedules"><${St} label="Find a schedule" value=${e.match} /><//>
+		<//>`;return l`<${be} title="Schedules"><${St} label="Find a schedule" value=${e.match} /><//>
 		<${L}>
 			${!t.data&&l`<${ne} of=${t} />`}
 			${t.data&&s.length===0&&i}
 			${s.length>0&&l`
-				<${ye} label="Schedules" columns=${a} rows=${s.slice(o,o+at)}
+				<${_e} label="Schedules" columns=${a} rows=${s.slice(o,o+it)}
 					id=${c=>c.name} />
-				<${Et} from=${o} total=${s.length} />
+				<${Nt} from=${o} total=${s.length} />
 			`}
 		<//>
-		<${Bi} params=${e} />`}function Om({params:e}){let{name:t=""}=e,n=j("schedules",Te),o=j(ie("schedules",t,"history"),$e*2),s=j(`${ie("schedules",t,"next")}?limit=5`,Te),r=j("schedules/upcoming",lt*4),
-a=fs(),i=n.data?.schedules.find(h=>h.name===t),c=i&&l`<${vm} schedule=${i} />`,f=l`<${ge} title=${t} above=${["Schedules",A("schedules")]} badge=${c}>
-		${i&&l`<${km} schedule=${i} />`}
-	<//>`;if(!i)return l`${f}<${ne} of=${n.data?o:n} />`;let d=o.data?.runs,m=[["Rule",l`<code>${wm(i)}</code>`],["Queue",l`<a href=${A("jobs",{queue:i.queue})}>${i.queue}</a>`],["Runs so far",M(i.fired)],
-["Failed",i.failed>0&&M(i.failed)],["Failing since",i.failing_since&&Se(E(i.failing_since))],["Skipped",i.skipped>0&&`${M(i.skipped)}, because a run was not over`],["Missed",i.last_missed_at&&`${M(i.missed)}\
-, the last ${Bn(i.last_missed_at)}: ${i.missed_reason}`]],$=s.data?.next.map(h=>[Se(E(h)),l`<${fe} at=${h} />`])??[];return l`${f}
-		${(i.refused||i.uncomputable)&&l`<${Q} tone="bad">${Oe(i.refused||i.uncomputable)}<//>`}
-		${i.paused&&l`<${Q} tone="warn"><b>This schedule is paused.</b> It starts no run.<//>`}
-		<${bm} schedule=${i} />
-		${i.tasks>0&&l`<${Bi} schedule=${t} params=${e} />`}
+		<${Ui} params=${e} />`}function Lm({params:e}){let{name:t=""}=e,n=B("schedules",Te),o=B(oe("schedules",t,"history"),ge*2),s=B(`${oe("schedules",t,"next")}?limit=5`,Te),r=B("schedules/upcoming",Ue*4),
+a=ds(),i=n.data?.schedules.find($=>$.name===t),c=i&&l`<${Cm} schedule=${i} />`,f=l`<${be} title=${t} above=${["Schedules",E("schedules")]} badge=${c}>
+		${i&&l`<${Nm} schedule=${i} />`}
+	<//>`;if(!i)return l`${f}<${ne} of=${n.data?o:n} />`;let d=o.data?.runs,m=[["Rule",l`<code>${Mm(i)}</code>`],["Queue",l`<a href=${E("jobs",{queue:i.queue})}>${i.queue}</a>`],["Runs so far",M(i.fired)],
+["Failed",i.failed>0&&M(i.failed)],["Failing since",i.failing_since&&Se(N(i.failing_since))],["Skipped",i.skipped>0&&`${M(i.skipped)}, because a run was not over`],["Missed",i.last_missed_at&&`${M(i.missed)}\
+, the last ${zn(i.last_missed_at)}: ${i.missed_reason}`]],h=s.data?.next.map($=>[Se(N($)),l`<${ie} at=${$} />`])??[];return l`${f}
+		${(i.refused||i.uncomputable)&&l`<${U} tone="bad">${Me(i.refused||i.uncomputable)}<//>`}
+		${i.paused&&l`<${U} tone="warn"><b>This schedule is paused.</b> It starts no run.<//>`}
+		<${Tm} schedule=${i} />
+		${i.tasks>0&&l`<${Ui} schedule=${t} params=${e} />`}
 		<div class="job">
 			<${L} title="Runs">
 				${!d&&l`<${ne} of=${o} />`}
-				${d?.length===0&&l`<${oe} title="It has not run yet">
+				${d?.length===0&&l`<${se} title="It has not run yet">
 					Its runs will show here, each with its output.
 				<//>`}
 				${!!d?.length&&l`<ol class="timeline">
-					${d.map((h,_)=>l`
-						<${q_} key=${h.job} run=${h} queue=${i.queue} nameOf=${a} open=${_===0} />
+					${d.map(($,w)=>l`
+						<${J_} key=${$.job} run=${$} queue=${i.queue} nameOf=${a} open=${w===0} />
 					`)}
 				</ol>`}
 			<//>
@@ -1774,241 +1818,241 @@ a=fs(),i=n.data?.schedules.find(h=>h.name===t),c=i&&l`<${vm} schedule=${i} />`,f
 				<${L} title="Details"><${Zt} rows=${m} /><//>
 				<${L} title="The next 24 hours">
 					<div class="inside">
-						<${xm} upcoming=${r.data} name=${t} />
-						<${Sm} upcoming=${r.data} />
+						<${Em} upcoming=${r.data} name=${t} />
+						<${Am} upcoming=${r.data} />
 					</div>
-					<${Zt} rows=${$} />
-					${s.data?.next.length===0&&l`<${oe} title="No further run">
+					<${Zt} rows=${h} />
+					${s.data?.next.length===0&&l`<${se} title="No further run">
 						${i.paused&&"Resume the schedule, and it runs again."}
 					<//>`}
 				<//>
 			</div>
-		</div>`}function q_({run:e,queue:t,open:n,nameOf:o}){let[s,r]=_m.get(e.outcome)??[e.outcome,"calm"],a=e.started_at??e.slot,i=[e.ended_at&&`after ${re(e.duration_ms/1e3)}`,e.node&&`on ${o(e.node)}`,e.
+		</div>`}function J_({run:e,queue:t,open:n,nameOf:o}){let[s,r]=Om.get(e.outcome)??[e.outcome,"calm"],a=e.started_at??e.slot,i=[e.ended_at&&`after ${ae(e.duration_ms/1e3)}`,e.node&&`on ${o(e.node)}`,e.
 attempts>1&&`at attempt ${e.attempts}`];return l`<li class="event-${r}">
 		<header>
 			<h3>
-				<a class="row" href=${Ge({queue:t,id:e.job})}>${s}</a>${" "}
+				<a class="row" href=${Be({queue:t,id:e.job})}>${s}</a>${" "}
 				<span class="muted">${i.filter(Boolean).join(" ")}</span>
 			</h3>
-			${a&&l`<span class="muted">${Se(E(a))}</span>`}
+			${a&&l`<span class="muted">${Se(N(a))}</span>`}
 		</header>
-		${e.outcome!=="ok"&&l`<${Nn} text=${e.reason||e.cut_off} open=${n} />`}
-		<${$s} text=${e.output} open=${n} />
-	</li>`}var ji=`pogod wanted ${location.pathname}`,D_=10*6e4;function I_(e){Ro(t=>t.setItem(ji,`${Date.now()} ${e}`))}function W_(){let[,e,t=""]=/^(\d+) (.*)$/.exec(Ro(n=>n.getItem(ji))??"")??[];return Ro(n=>n.
-removeItem(ji)),Date.now()-Number(e)<D_?t:""}function Mm({address:{view:e,params:t},onDone:n}){let[o,s]=B({busy:!1,refusal:""});async function r(i){s({busy:!0,refusal:""});try{await Yc(i),await n();let c=W_();
-e==="sign-in"&&Co(t.view?`#/${t.view}`:c||A(""))}catch(c){s({busy:!1,refusal:Oe(ot(c).message)})}}xe(()=>{e!=="sign-in"&&I_(A(e,t))},[e,t]),xe(()=>{e!=="sign-in"||!t.code||(Co(A("sign-in",{view:t.view})),
+		${e.outcome!=="ok"&&l`<${Ln} text=${e.reason||e.cut_off} open=${n} />`}
+		<${gs} text=${e.output} open=${n} />
+	</li>`}var Gi=`pogod wanted ${location.pathname}`,G_=10*6e4;function Q_(e){Eo(t=>t.setItem(Gi,`${Date.now()} ${e}`))}function K_(){let[,e,t=""]=/^(\d+) (.*)$/.exec(Eo(n=>n.getItem(Gi))??"")??[];return Eo(n=>n.
+removeItem(Gi)),Date.now()-Number(e)<G_?t:""}function qm({address:{view:e,params:t},onDone:n}){let[o,s]=j({busy:!1,refusal:""});async function r(i){s({busy:!0,refusal:""});try{await nu(i),await n();let c=K_();
+e==="sign-in"&&Po(t.view?`#/${t.view}`:c||E(""))}catch(c){s({busy:!1,refusal:Me(rt(c).message)})}}xe(()=>{e!=="sign-in"&&Q_(E(e,t))},[e,t]),xe(()=>{e!=="sign-in"||!t.code||(Po(E("sign-in",{view:t.view})),
 r({code:t.code}))},[t.code]);function a(i){i.preventDefault();let c=new FormData(i.target).get("token");o.busy||r({token:String(c).trim()})}return l`<main class="alone" aria-busy=${o.busy}>
-		<img src=${Ta} alt="" width="36" height="36" />
-		<${ge} title="Sign in to pogod" />
-		<div role="alert">${o.refusal&&l`<${Q} tone="bad">${o.refusal}<//>`}</div>
-		${Je.tokens&&l`<form onSubmit=${a}>
+		<img src=${Pa} alt="" width="36" height="36" />
+		<${be} title="Sign in to pogod" />
+		<div role="alert">${o.refusal&&l`<${U} tone="bad">${o.refusal}<//>`}</div>
+		${Ye.tokens&&l`<form onSubmit=${a}>
 			<label for="token">Token</label>
 			<input id="token" name="token" type="password" autocomplete="current-password" placeholder="pogod_…"
 				required autofocus />
 			<button class="primary" aria-disabled=${o.busy}>Sign in</button>
 		</form>`}
 		<p class="muted">
-			${Je.tokens?"Or run ":"Run "}<code>pogod dashboard</code> on the node's machine.
+			${Ye.tokens?"Or run ":"Run "}<code>pogod dashboard</code> on the node's machine.
 			It prints a link that works once.
 		</p>
-		${!Je.tokens&&l`<p class="muted">
+		${!Ye.tokens&&l`<p class="muted">
 			For a lasting way in, make a token with <code>pogod admin token</code>.
 		</p>`}
-		${qr()&&!o.busy&&l`<p><a href=${A("")}>Go on as ${Je.name}</a></p>`}
-	</main>`}var Yn=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function B_({view:e,params:t}){return new Map([["pages",Yn("since","route","match","order","from")],["jobs",Jf],["queues",Yn("match","order","from")],
-["names",Yn("match","order","from","range")],["name",Yn(t.name?"name":"queue","range")],["batches",Yn("match","from")],["schedules",Yn("match","from","task","tasks-from")],["workers",Yn("match","from",
-"supervisors-from","range")],["locks",Yn("prefix","from")],["channels",Yn("app","match")]]).get(e)}function H_(e){let t=B_(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);
+		${Dr()&&!o.busy&&l`<p><a href=${E("")}>Go on as ${Ye.name}</a></p>`}
+	</main>`}var Zn=(...e)=>Object.fromEntries(e.map(t=>[t,null]));function Y_({view:e,params:t}){return new Map([["pages",Zn("since","route","match","order","from")],["jobs",td],["queues",Zn("match","order","from")],
+["names",Zn("match","order","from","range")],["name",Zn(t.name?"name":"queue","range")],["batches",Zn("match","from")],["schedules",Zn("match","from","task","tasks-from")],["workers",Zn("match","from",
+"supervisors-from","range")],["locks",Zn("prefix","from")],["channels",Zn("app","match")]]).get(e)}function Z_(e){let t=Y_(e);if(!t)return;let n=new URLSearchParams(/\?(.*)$/.exec(location.hash)?.[1]);
 for(let[o,s]of Object.entries(e.params)){if(!Object.hasOwn(t,o))return{name:o,why:`is none of ${Object.keys(t).join(", ")}`};if(n.getAll(o).length>1)return{name:o,why:"is given more than once"};if(s===
-"")return{name:o,why:"is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function Cm({address:e,children:t}){let n=H_(e);return n?l`<${ge} title="Not understood" />
-		<${L}><${oe} title="This address has a filter that is not understood">
+"")return{name:o,why:"is empty"};let r=t[o];if(r&&!r.includes(s))return{name:o,why:`must be ${r.join(" or ")}`}}}function Fm({address:e,children:t}){let n=Z_(e);return n?l`<${be} title="Not understood" />
+		<${L}><${se} title="This address has a filter that is not understood">
 			<code><bdi>${n.name}</bdi></code> ${n.why}. Mend the address,${" "}
-			<a href=${_e({[n.name]:""})}>leave this filter out</a>, or${" "}
-			<a href=${A("")}>begin at the overview</a>.
-		<//><//>`:t}function Pm({heard_at:e,free_jobs_after:t}){if(!t)return"Its jobs wait until they time out, unless you free them.";let n=E(e)+t-st();return n>0?`Its jobs are freed in ${Ne(Math.ceil(n))} at the earlie\
-st.`:`Its jobs are freed after ${Ne(t)} of silence.`}function Em({running:e,processes:t,max_processes:n}){let o=H(e.length,"process","processes");return n>t?`${o}, of ${t} to ${n}`:e.length===t?o:`${o}\
-, of ${t}`}function zi({crashes:e,last_exit:t}){return`${H(e,"crash","crashes")}, ${e===1?"by":"the last by"} ${t}.`}var j_=new Map([["memory","memory is short"],["failures","its processes keep crashi\
-ng"],["budget","its budget is used up"],["processor","pages need the processors"]]),El=e=>`Jobs wait, but no process is added: ${j_.get(e)??e}.`;function Rm({stopping:e,job:t},{silent:n}){return n?"Un\
-known":e?"Stopping":t?"Running":"Idle"}function Rl({silent:e,commands:t}){return e?"Silent":t.some(({failing:n})=>n)?"Failing":t.some(({held:n})=>n==="memory")?"Short of memory":void 0}var Vi=12;function Nl({queues:e}){return l`${e.slice(0,Vi).map(t=>l`<a class="tag" href=${A("queue",{name:t})}>${t}</a>`)}
-		${e.length>Vi&&l`<span class="muted">and ${H(e.length-Vi,"more queue")}</span>`}`}var z_=[{title:"Daemon",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Last exit",style:"medium muted",cell:e=>e.last_exit?Lm(e):ce},{title:"State",style:"w7",cell:U_},{title:"Process",style:"\
-number w6 small muted",cell:({pid:e})=>e||ce},{title:"Up",style:"number w6 small",cell:({started_at:e})=>e?rt(e):ce},{title:"Restarts",style:"number w6",cell:({restarts:e})=>M(e)}];function Nm({daemons:e=[]}){
+			<a href=${ye({[n.name]:""})}>leave this filter out</a>, or${" "}
+			<a href=${E("")}>begin at the overview</a>.
+		<//><//>`:t}function Dm({heard_at:e,free_jobs_after:t}){if(!t)return"Its jobs wait until they time out, unless you free them.";let n=N(e)+t-lt();return n>0?`Its jobs are freed in ${Oe(Math.ceil(n))} at the earlie\
+st.`:`Its jobs are freed after ${Oe(t)} of silence.`}function Im({running:e,processes:t,max_processes:n}){let o=W(e.length,"process","processes");return n>t?`${o}, of ${t} to ${n}`:e.length===t?o:`${o}\
+, of ${t}`}function Qi({crashes:e,last_exit:t}){return`${W(e,"crash","crashes")}, ${e===1?"by":"the last by"} ${t}.`}var X_=new Map([["memory","memory is short"],["failures","its processes keep crashi\
+ng"],["budget","its budget is used up"],["processor","pages need the processors"]]),Rl=e=>`Jobs wait, but no process is added: ${X_.get(e)??e}.`;function Wm({stopping:e,job:t},{silent:n}){return n?"Un\
+known":e?"Stopping":t?"Running":"Idle"}function Ll({silent:e,commands:t}){return e?"Silent":t.some(({failing:n})=>n)?"Failing":t.some(({held:n})=>n==="memory")?"Short of memory":void 0}var Ki=12;function ql({queues:e}){return l`${e.slice(0,Ki).map(t=>l`<a class="tag" href=${E("queue",{name:t})}>${t}</a>`)}
+		${e.length>Ki&&l`<span class="muted">and ${W(e.length-Ki,"more queue")}</span>`}`}var ew=[{title:"Daemon",cell:({name:e})=>l`<bdi title=${e}>${e}</bdi>`},{title:"Last exit",style:"medium muted",cell:e=>e.last_exit?jm(e):de},{title:"State",style:"w7",cell:nw},{title:"Process",style:"\
+number w6 small muted",cell:({pid:e})=>e||de},{title:"Up",style:"number w6 small",cell:({started_at:e})=>e?at(e):de},{title:"Restarts",style:"number w6",cell:({restarts:e})=>M(e)}];function Bm({daemons:e=[]}){
 return e.length>0&&l`<${L}>
-		<${ye} label="Daemons" columns=${z_} rows=${e}
+		<${_e} label="Daemons" columns=${ew} rows=${e}
 			id=${t=>t.name} />
-	<//>`}function Am({nodes:e}){return e.flatMap(t=>{let n=e.length>1?` on ${zn(t)}`:"";return(t.report?.daemons?.filter(s=>s.failing)??[]).map(s=>l`
-			<${V_} key="${t.id} ${s.name}" daemon=${s} where=${n} />
-		`)})}function V_({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${L}>
-		<${Q} tone="bad"><b>Daemon <bdi>${n}</bdi> keeps failing${t}.</b> Last exit ${Lm(e)}<//>
-		${o&&l`<${Eo} label="Last output of ${n}${t}">${o}<//>`}
-	<//>`}function U_({state:e,failing:t}){return t?l`<${ue} tone="bad">Failing<//>`:e==="running"?l`<${ue} tone="good">Running<//>`:l`<${ue} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function Lm({
-last_exit:e,last_exit_at:t}){return l`<${fe} at=${t} />: ${e}`}function Fm({params:e,progressOf:t}){let n=Pt(e),o=ae("remote-workers",{match:e.match,limit:at,offset:n||""}),s=j(o,$e),{data:r}=s;return l`<${L} title="Remote workers" aside=${r&&`${M(r.running)} of ${M(
+	<//>`}function Hm({nodes:e}){return e.flatMap(t=>{let n=e.length>1?` on ${Un(t)}`:"";return(t.report?.daemons?.filter(s=>s.failing)??[]).map(s=>l`
+			<${tw} key="${t.id} ${s.name}" daemon=${s} where=${n} />
+		`)})}function tw({daemon:e,where:t}){let{name:n,last_output:o}=e;return l`<${L}>
+		<${U} tone="bad"><b>Daemon <bdi>${n}</bdi> keeps failing${t}.</b> Last exit ${jm(e)}<//>
+		${o&&l`<${No} label="Last output of ${n}${t}">${o}<//>`}
+	<//>`}function nw({state:e,failing:t}){return t?l`<${fe} tone="bad">Failing<//>`:e==="running"?l`<${fe} tone="good">Running<//>`:l`<${fe} tone="warn">${e==="stopping"?"Stopping":"Waiting"}<//>`}function jm({
+last_exit:e,last_exit_at:t}){return l`<${ie} at=${t} />: ${e}`}function zm({params:e,progressOf:t}){let n=Ct(e),o=le("remote-workers",{match:e.match,limit:it,offset:n||""}),s=B(o,ge),{data:r}=s;return l`<${L} title="Remote workers" aside=${r&&`${M(r.running)} of ${M(
 r.total)} busy`}>
 		${!r&&l`<${ne} of=${s} />`}
-		${r?.incomplete&&l`<${Q} tone="warn">
+		${r?.incomplete&&l`<${U} tone="warn">
 			Workers without a job may be missing: a node has not reported all of them.
 		<//>`}
-		${r?.total===0&&l`<${oe} title="No remote worker${e.match?" has such a name":""}">
+		${r?.total===0&&l`<${se} title="No remote worker${e.match?" has such a name":""}">
 			One is listed while it holds a job, and for 30 seconds after it last asked for one.
 		<//>`}
 		${!!r?.total&&l`
-			<${J_} workers=${r.workers} progressOf=${t} />
-			<${Et} from=${n} total=${r.total} />
+			<${ow} workers=${r.workers} progressOf=${t} />
+			<${Nt} from=${n} total=${r.total} />
 		`}
-	<//>`}function J_({workers:e,progressOf:t}){let n=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:r,queues:a,release:i}})=>l`<bdi>${r}</bdi>
+	<//>`}function ow({workers:e,progressOf:t}){let n=[{title:"Worker and queues",style:"remote-worker",cell:({worker:{name:r,queues:a,release:i}})=>l`<bdi>${r}</bdi>
 				<p class="muted" title=${a.join(", ")}>${a.join(", ")}</p>
-				${i&&l`<p class="muted" title=${i}>Release <bdi>${i}</bdi></p>`}`},{title:"Job",cell:r=>l`<${G_} ...${r} progressOf=${t} />`},{title:"Running",style:"number w6 small",cell:({job:r})=>r&&rt(r.since)},
-{title:"Lease ends",style:"number w8 medium",cell:({job:r})=>r&&l`<${fe} at=${r.lease_ends_at} />`},Xe()&&{title:"Actions",style:"buttons w7",cell:({worker:r,job:a})=>a&&l`<${Zr} job=${a} worker=${r.name} inRow />`}],
-o=r=>r.jobs.length?r.jobs.map(a=>({worker:r,job:a})):[{worker:r}],s=({worker:r,job:a})=>`${a?r.jobs.indexOf(a):0} ${r.name}`;return l`<${ye} label="Remote workers" columns=${n} rows=${e.flatMap(o)} id=${s} />`}
-function G_({worker:e,job:t,progressOf:n}){if(!t)return l`None<p class="muted">asked <${fe} at=${e.polled_at} /></p>`;let o=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${Ge(t)}>${t.
-name?l`<${ut} name=${t.name} />`:t.id}</a>
+				${i&&l`<p class="muted" title=${i}>Release <bdi>${i}</bdi></p>`}`},{title:"Job",cell:r=>l`<${sw} ...${r} progressOf=${t} />`},{title:"Running",style:"number w6 small",cell:({job:r})=>r&&at(r.since)},
+{title:"Lease ends",style:"number w8 medium",cell:({job:r})=>r&&l`<${ie} at=${r.lease_ends_at} />`},We()&&{title:"Actions",style:"buttons w7",cell:({worker:r,job:a})=>a&&l`<${Xr} job=${a} worker=${r.name} inRow />`}],
+o=r=>r.jobs.length?r.jobs.map(a=>({worker:r,job:a})):[{worker:r}],s=({worker:r,job:a})=>`${a?r.jobs.indexOf(a):0} ${r.name}`;return l`<${_e} label="Remote workers" columns=${n} rows=${e.flatMap(o)} id=${s} />`}
+function sw({worker:e,job:t,progressOf:n}){if(!t)return l`None<p class="muted">asked <${ie} at=${e.polled_at} /></p>`;let o=t===e.jobs.at(-1)?e.job_count-e.jobs.length:0;return l`<a href=${Be(t)}>${t.
+name?l`<${ot} name=${t.name} />`:t.id}</a>
 		<p class="muted">
 			of ${t.queue}${t.attempt>1&&`, attempt ${t.attempt}`}
-			${o>0&&`, and ${H(o,"more job")}`}
+			${o>0&&`, and ${W(o,"more job")}`}
 		</p>
-		<${Rn} of=${n(t)} running />`}var As=e=>e.max_processes>e.processes;function qm(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
-...t,host:`pool/${t.name}`,title:`Pool ${t.name}`}))].filter(As):[]}function Dm({scaling:e,range:t}){let n=j(ae("history/processes",{range:t}),t==="hour"?Te*2:lt),{data:o}=n;return o?l`<div class="plots">
-		${e.map(s=>l`<${Q_} key=${s.host} of=${s} history=${o} />`)}
-	</div>`:l`<div class="plots absent"><${ne} of=${n} /></div>`}function Q_({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=je(()=>{let i=s.hosts.find(({name:m})=>m===e);if(!i)return;
-let c=Ai(i.processes,i.processes.length),f=i.processes.map((m,$)=>s.from+$*s.step).slice(c),d=[{label:"Processes",colour:"accent",values:i.processes.slice(c),filled:!0},{label:"Busy",colour:"good",values:i.
+		<${Rn} of=${n(t)} running />`}var Ls=e=>e.max_processes>e.processes;function Vm(e){return e?[...e.workers.map(t=>({...t,host:`worker/${t.name}`,title:`Worker ${t.name}`})),{...e.web,host:"pages",title:"Pages"},...e.pools.map(t=>({
+...t,host:`pool/${t.name}`,title:`Pool ${t.name}`}))].filter(Ls):[]}function Um({scaling:e,range:t}){let n=B(le("history/processes",{range:t}),t==="hour"?Te*2:Ue),{data:o}=n;return o?l`<div class="plots">
+		${e.map(s=>l`<${rw} key=${s.host} of=${s} history=${o} />`)}
+	</div>`:l`<div class="plots absent"><${ne} of=${n} /></div>`}function rw({of:{host:e,title:t,processes:n,max_processes:o},history:s}){let r=Ve(()=>{let i=s.hosts.find(({name:m})=>m===e);if(!i)return;
+let c=Fi(i.processes,i.processes.length),f=i.processes.map((m,h)=>s.from+h*s.step).slice(c),d=[{label:"Processes",colour:"accent",values:i.processes.slice(c),filled:!0},{label:"Busy",colour:"good",values:i.
 busy.slice(c)},{label:"Least",colour:"faint",values:f.map(()=>n),dashed:!0},{label:"Most",colour:"faint",values:f.map(()=>o),dashed:!0}];return{times:f,lines:d}},[s,n,o]),a=i=>Number.isInteger(i)?String(
-i):"";return r&&l`<${Ln} ...${r} title=${t} marks=${s.marks} format=${et} tick=${a} />`}var Al="supervisors-from",Ji=20,K_=1e3,Ui=5,[Y_,Z_]=[3,50];function Im(e){let t=Pt({from:e[Al]}),n=ae("supervisors",{match:e.match,limit:Ji,offset:t||""}),o=j(n,$e),s=pe(!1);return s.current||=!!o.data?.
-total,{polled:o,from:t,seen:s.current}}function Wm({polled:e,from:t,seen:n,params:o,progressOf:s}){let{data:r,problem:a}=e;if(!r)return n&&a&&l`<${L} title="Supervisors"><${ne} of=${e} /><//>`;if(r.total===
-0)return null;let i=r.total<=Y_&&r.supervisors.flatMap(Bm).length<=Z_;return l`<${L} title="Supervisors" aside=${M(r.total)}>
-		${r.total>Ji&&l`<${X_} match=${o.match} />`}
+i):"";return r&&l`<${Dn} ...${r} title=${t} marks=${s.marks} format=${nt} tick=${a} />`}var Fl="supervisors-from",Zi=20,lw=1e3,Yi=5,[aw,iw]=[3,50];function Jm(e){let t=Ct({from:e[Fl]}),n=le("supervisors",{match:e.match,limit:Zi,offset:t||""}),o=B(n,ge),s=ue(!1);return s.current||=!!o.data?.
+total,{polled:o,from:t,seen:s.current}}function Gm({polled:e,from:t,seen:n,params:o,progressOf:s}){let{data:r,problem:a}=e;if(!r)return n&&a&&l`<${L} title="Supervisors"><${ne} of=${e} /><//>`;if(r.total===
+0)return null;let i=r.total<=aw&&r.supervisors.flatMap(Qm).length<=iw;return l`<${L} title="Supervisors" aside=${M(r.total)}>
+		${r.total>Zi&&l`<${cw} match=${o.match} />`}
 		${r.supervisors.map(c=>l`
-			<${ew} key=${c.name} of=${c} open=${i}
+			<${uw} key=${c.name} of=${c} open=${i}
 				isAlone=${r.total===1} progressOf=${s} />
 		`)}
-		<${Et} from=${t} total=${r.total} param=${Al} size=${Ji} />
-	<//>`}var Bm=({commands:e})=>e.flatMap(({running:t})=>t);function X_({match:e}){let{data:t}=j(ae("supervisors",{match:e,limit:K_}),lt),n=t?.supervisors.filter(Rl)??[];return n.length>0&&l`<${Q} tone="warn">
-		<b>${H(n.length,"supervisor needs","supervisors need")} attention.</b>
-		${n.slice(0,Ui).map(o=>l`<p>
-			${Rl(o)}:${" "}
-			<a href=${A("workers",{match:o.name})}><bdi>${o.name}</bdi></a>
+		<${Nt} from=${t} total=${r.total} param=${Fl} size=${Zi} />
+	<//>`}var Qm=({commands:e})=>e.flatMap(({running:t})=>t);function cw({match:e}){let{data:t}=B(le("supervisors",{match:e,limit:lw}),Ue),n=t?.supervisors.filter(Ll)??[];return n.length>0&&l`<${U} tone="warn">
+		<b>${W(n.length,"supervisor needs","supervisors need")} attention.</b>
+		${n.slice(0,Yi).map(o=>l`<p>
+			${Ll(o)}:${" "}
+			<a href=${E("workers",{match:o.name})}><bdi>${o.name}</bdi></a>
 		</p>`)}
-		${n.length>Ui&&l`<p>And ${M(n.length-Ui)} more.</p>`}
-	<//>`}function ew({of:e,open:t,isAlone:n,progressOf:o}){let[s,r]=B(t);xe(()=>{n&&r(!0)},[n]);let{name:a,silent:i,commands:c}=e,f=Bm(e),d=Rl(e);return l`<details class="supervisor" open=${s} onToggle=${({
-currentTarget:$})=>r($.open)}>
+		${n.length>Yi&&l`<p>And ${M(n.length-Yi)} more.</p>`}
+	<//>`}function uw({of:e,open:t,isAlone:n,progressOf:o}){let[s,r]=j(t);xe(()=>{n&&r(!0)},[n]);let{name:a,silent:i,commands:c}=e,f=Qm(e),d=Ll(e);return l`<details class="supervisor" open=${s} onToggle=${({
+currentTarget:h})=>r(h.open)}>
 		<summary>
-			<span class="aside">${f.filter(({job:$})=>$).length} of ${f.length} busy</span>
+			<span class="aside">${f.filter(({job:h})=>h).length} of ${f.length} busy</span>
 			<b><bdi>${a}</bdi></b>${" "}
-			${d&&l`<${ue} tone=${d==="Short of memory"?"warn":"bad"}>${d}<//>`}
+			${d&&l`<${fe} tone=${d==="Short of memory"?"warn":"bad"}>${d}<//>`}
 		</summary>
 		${s&&l`
-			${i&&l`<${Q} tone="bad">
-				<b>No node has heard of it for ${rt(e.beat_at)}.</b> ${Pm(e)}
+			${i&&l`<${U} tone="bad">
+				<b>No node has heard of it for ${at(e.beat_at)}.</b> ${Dm(e)}
 			<//>`}
 			${c.length===0&&l`<p class="inside muted">
 				It is known only from its jobs, which are among those of the remote workers.
 			</p>`}
-			${c.map($=>l`
-				<${tw} key=${$.name} command=${$} supervisor=${e} progressOf=${o} />
+			${c.map(h=>l`
+				<${fw} key=${h.name} command=${h} supervisor=${e} progressOf=${o} />
 			`)}
 		`}
-	</details>`}function tw(e){let{name:t,queues:n,held:o,failing:s,crashes:r,running:a}=e.command;return l`<div class="command">
+	</details>`}function fw(e){let{name:t,queues:n,held:o,failing:s,crashes:r,running:a}=e.command;return l`<div class="command">
 		<header>
 			<h3><bdi>${t}</bdi></h3>
-			<div class="tags"><${Nl} queues=${n} /></div>
-			<span class="aside">${Em(e.command)}</span>
+			<div class="tags"><${ql} queues=${n} /></div>
+			<span class="aside">${Im(e.command)}</span>
 		</header>
-		${s&&l`<${Q} tone="bad">
-			<b>It keeps crashing.</b> ${zi(e.command)} The supervisor’s log says why.
+		${s&&l`<${U} tone="bad">
+			<b>It keeps crashing.</b> ${Qi(e.command)} The supervisor’s log says why.
 		<//>`}
-		${o&&l`<${Q} tone="warn">${El(o)}<//>`}
-		${!s&&r>0&&l`<p class="inside muted">${zi(e.command)}</p>`}
-		${a.length>0&&l`<${nw} ...${e} />`}
-	</div>`}function nw({command:e,supervisor:t,progressOf:n}){let o=[{title:"Process",style:"w7 muted",cell:({name:s,pid:r,started_at:a})=>l`<span title=${s}>${r}</span><p>up ${rt(a)}</p>`},{title:"Stat\
-e",style:"w6",cell:s=>Rm(s,t)},{title:"Job",cell:s=>l`<${ow} process=${s} progressOf=${n} />`},{title:"Running",style:"number w7 small",cell:({job:s})=>s&&rt(s.since)}];return l`<${ye} label="Processes of ${e.
+		${o&&l`<${U} tone="warn">${Rl(o)}<//>`}
+		${!s&&r>0&&l`<p class="inside muted">${Qi(e.command)}</p>`}
+		${a.length>0&&l`<${dw} ...${e} />`}
+	</div>`}function dw({command:e,supervisor:t,progressOf:n}){let o=[{title:"Process",style:"w7 muted",cell:({name:s,pid:r,started_at:a})=>l`<span title=${s}>${r}</span><p>up ${at(a)}</p>`},{title:"Stat\
+e",style:"w6",cell:s=>Wm(s,t)},{title:"Job",cell:s=>l`<${pw} process=${s} progressOf=${n} />`},{title:"Running",style:"number w7 small",cell:({job:s})=>s&&at(s.since)}];return l`<${_e} label="Processes of ${e.
 name} under ${t.name}" columns=${o}
-		rows=${e.running} id=${s=>s.name} />`}function ow({process:{job:e,job_count:t},progressOf:n}){return e&&l`<a href=${Ge(e)}>${e.name?l`<${ut} name=${e.name} />`:e.id}</a>
+		rows=${e.running} id=${s=>s.name} />`}function pw({process:{job:e,job_count:t},progressOf:n}){return e&&l`<a href=${Be(e)}>${e.name?l`<${ot} name=${e.name} />`:e.id}</a>
 		<p class="muted">
 			of ${e.queue}${e.attempt>1&&`, attempt ${e.attempt}`}
-			${t>1&&`, and ${H(t-1,"more job")}`}
+			${t>1&&`, and ${W(t-1,"more job")}`}
 		</p>
-		<${Rn} of=${n(e)} running />`}function zm({params:e,overview:t}){let n=j("nodes",$e),o=n.data?.nodes,s=qm(o?.find(d=>d.self)?.report),r=Kr(t.jobs.reserved>0),a=Qn(e),i=Im(e),c=t.remote_workers.total>0||i.seen||!!e.match,f=c?o?.filter(
-d=>!sw(d)):o;return l`<${ge} title="Workers">
+		<${Rn} of=${n(e)} running />`}function Zm({params:e,overview:t}){let n=B("nodes",ge),o=n.data?.nodes,s=Vm(o?.find(d=>d.self)?.report),r=Yr(t.jobs.reserved>0),a=Kn(e),i=Jm(e),c=t.remote_workers.total>0||i.seen||!!e.match,f=c?o?.filter(
+d=>!mw(d)):o;return l`<${be} title="Workers">
 			${c&&l`
-				<${St} label="Find a remote worker" page=${["from",Al]} value=${e.match} />
+				<${St} label="Find a remote worker" page=${["from",Fl]} value=${e.match} />
 			`}
-			${s.length>0&&l`<${Kn} range=${a} />`}
+			${s.length>0&&l`<${Yn} range=${a} />`}
 		<//>
-		${o&&l`<${Am} nodes=${o} />`}
-		<${Wm} ...${i} params=${e} progressOf=${r} />
-		${c&&l`<${Fm} params=${e} progressOf=${r} />`}
+		${o&&l`<${Hm} nodes=${o} />`}
+		<${Gm} ...${i} params=${e} progressOf=${r} />
+		${c&&l`<${zm} params=${e} progressOf=${r} />`}
 		${!o&&l`<${ne} of=${n} />`}
 		${f?.map(d=>l`
-			${t.nodes.total>1&&l`<h2 class="part">${zn(d)}</h2>`}
-			${d.self&&s.length>0&&l`<${Dm} scaling=${s} range=${a} />`}
-			<${rw} key=${d.id} node=${d} withRemote=${c} progressOf=${r} />
-		`)}`}var sw=({report:e})=>!!e&&!e.web.mode&&!e.daemons&&e.workers.length+e.pools.length===0;function rw({node:e,withRemote:t,progressOf:n}){let{report:o}=e;if(!o)return l`<${Q} tone=${e.up?"warn":"b\
+			${t.nodes.total>1&&l`<h2 class="part">${Un(d)}</h2>`}
+			${d.self&&s.length>0&&l`<${Um} scaling=${s} range=${a} />`}
+			<${$w} key=${d.id} node=${d} withRemote=${c} progressOf=${r} />
+		`)}`}var mw=({report:e})=>!!e&&!e.web.mode&&!e.daemons&&e.workers.length+e.pools.length===0;function $w({node:e,withRemote:t,progressOf:n}){let{report:o}=e;if(!o)return l`<${U} tone=${e.up?"warn":"b\
 ad"}>
-			${e.up?Oe(e.error):`Node ${zn(e)} is down.`}
-		<//>`;let s=o.workers.filter(c=>c.processes>0),r=s.filter(Hm),a=s.filter(c=>!Hm(c)),i=o.workers.filter(c=>c.processes===0).flatMap(c=>c.list);return l`
+			${e.up?Me(e.error):`Node ${Un(e)} is down.`}
+		<//>`;let s=o.workers.filter(c=>c.processes>0),r=s.filter(Km),a=s.filter(c=>!Km(c)),i=o.workers.filter(c=>c.processes===0).flatMap(c=>c.list);return l`
 		${r.length===0&&!t&&l`<${L}>
-			<${oe} title="No workers here">
+			<${se} title="No workers here">
 				${o.web.mode?l`Add a <code>[[worker]]</code> with a script and its queues to pogod.toml,
 						and run <code>pogod config reload</code>. Or start a remote worker.`:l`Start a remote worker, with <code>POGOD_URL</code> and <code>POGOD_TOKEN</code>.`}
 			<//>
 		<//>`}
-		<${jm} workers=${r} progressOf=${n} />
-		<${uw} report=${o} />
-		<${jm} workers=${a} progressOf=${n} />
-		<${Nm} daemons=${o.daemons} />
+		<${Ym} workers=${r} progressOf=${n} />
+		<${ww} report=${o} />
+		<${Ym} workers=${a} progressOf=${n} />
+		<${Bm} daemons=${o.daemons} />
 		${i.length>0&&l`<${L} title="Runs of schedules, and other processes">
-			<${Vm} label="Other processes" list=${i} progressOf=${n} />
+			<${Xm} label="Other processes" list=${i} progressOf=${n} />
 		<//>`}
-	`}var Hm=({kind:e,sweeper:t})=>e!=="schedule"&&!t;function jm({workers:e,progressOf:t}){return l`<div class="workers">
-		${e.map(n=>l`<${aw} key=${n.name} worker=${n} progressOf=${t} />`)}
-	</div>`}var lw=new Map([["waiting","Free"],["starting","Starting"],["draining","Stopping"],["running","Busy"]]);function Vm({label:e,list:t,progressOf:n}){return l`<${ye} label=${e} columns=${[{title:"\
-Process",style:"w6 muted",cell:({pid:r})=>r||ce},{title:"Job",style:"work",cell:({job:r,state:a})=>r?l`<div class="with-badge">
-					<a class="row" href=${Ge(r)}>
-						${r.name?l`<${ut} name=${r.name} />`:`${r.id} of ${r.queue}`}
+	`}var Km=({kind:e,sweeper:t})=>e!=="schedule"&&!t;function Ym({workers:e,progressOf:t}){return l`<div class="workers">
+		${e.map(n=>l`<${gw} key=${n.name} worker=${n} progressOf=${t} />`)}
+	</div>`}var hw=new Map([["waiting","Free"],["starting","Starting"],["draining","Stopping"],["running","Busy"]]);function Xm({label:e,list:t,progressOf:n}){return l`<${_e} label=${e} columns=${[{title:"\
+Process",style:"w6 muted",cell:({pid:r})=>r||de},{title:"Job",style:"work",cell:({job:r,state:a})=>r?l`<div class="with-badge">
+					<a class="row" href=${Be(r)}>
+						${r.name?l`<${ot} name=${r.name} />`:`${r.id} of ${r.queue}`}
 					</a>
-					${r.attempt>1&&l`<${ue} tone="warn">Attempt ${r.attempt}<//>`}
+					${r.attempt>1&&l`<${fe} tone="warn">Attempt ${r.attempt}<//>`}
 				</div>
-				<${Rn} of=${n(r)} running />`:l`<span class="muted">${lw.get(a)??a}</span>`},{title:"Running",style:"number w6",cell:({job:r})=>r&&rt(r.since)},{title:"Stack",style:"buttons to-stack",cell:({job:r})=>r&&
+				<${Rn} of=${n(r)} running />`:l`<span class="muted">${hw.get(a)??a}</span>`},{title:"Running",style:"number w6",cell:({job:r})=>r&&at(r.since)},{title:"Stack",style:"buttons to-stack",cell:({job:r})=>r&&
 l`<a aria-label="Stack of job ${r.id}"
-				href=${A("job",{queue:r.queue,id:r.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${r=>`${r.pid} ${t.indexOf(r)}`} />`}function aw({worker:e,progressOf:t}){let n=e.schedule?`Schedule ${e.schedule}`:e.
-name,o=l`${n} ${e.stalled&&l`<${ue} tone="bad">Stalled<//>`}`,s=Math.max(e.processes,e.list.length),r=As(e)?` \xB7 ${Um(e)} processes`:"";return l`<${L} title=${o} aside="${e.running} of ${s} busy${r}">
-		<div class="tags inside"><${iw} worker=${e} /></div>
-		${e.held_by&&l`<p class="inside muted">${El(e.held_by)}</p>`}
-		<${Vm} label="Processes of ${e.name}" list=${e.list} progressOf=${t} />
+				href=${E("job",{queue:r.queue,id:r.id,stack:"1"})}>Stack</a>`}]} rows=${t} id=${r=>`${r.pid} ${t.indexOf(r)}`} />`}function gw({worker:e,progressOf:t}){let n=e.schedule?`Schedule ${e.schedule}`:e.
+name,o=l`${n} ${e.stalled&&l`<${fe} tone="bad">Stalled<//>`}`,s=Math.max(e.processes,e.list.length),r=Ls(e)?` \xB7 ${e$(e)} processes`:"";return l`<${L} title=${o} aside="${e.running} of ${s} busy${r}">
+		<div class="tags inside"><${bw} worker=${e} /></div>
+		${e.held_by&&l`<p class="inside muted">${Rl(e.held_by)}</p>`}
+		<${Xm} label="Processes of ${e.name}" list=${e.list} progressOf=${t} />
 		${e.last_error&&l`
 			<footer class=${e.stalled?"stalled":"last-error"} title=${e.last_error}>
-				<p>Last error <${fe} at=${e.last_error_at} />: ${Pn(e.last_error)}</p>
+				<p>Last error <${ie} at=${e.last_error_at} />: ${En(e.last_error)}</p>
 			</footer>
 		`}
-	<//>`}function iw({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${A("schedule",{name:e})}>Its runs</a>`:
-l`<${Nl} queues=${n} />`}var Um=e=>As(e)?`${e.processes} to ${e.max_processes}`:`${e.processes}`,cw=e=>As(e)?e.current_processes:e.processes;function uw({report:{web:e,pools:t}}){let n={...e,name:`Pag\
+	<//>`}function bw({worker:{schedule:e,sweeper:t,queues:n}}){return t?l`<span class="muted">It sweeps the outbox, and takes no job.</span>`:e?l`<a class="tag" href=${E("schedule",{name:e})}>Its runs</a>`:
+l`<${ql} queues=${n} />`}var e$=e=>Ls(e)?`${e.processes} to ${e.max_processes}`:`${e.processes}`,_w=e=>Ls(e)?e.current_processes:e.processes;function ww({report:{web:e,pools:t}}){let n={...e,name:`Pag\
 es, in ${e.mode} mode`,running:e.busy,queued:e.waiting,done:e.requests,failed:e.failures??null},o=[...e.mode?[n]:[],...t.map(r=>({...r,name:`Pool ${r.name}`}))],s=[{title:"Pages and pools",cell:r=>r.name},
-{title:"Busy",style:"number w6",cell:r=>`${r.running} of ${cw(r)}`},o.some(As)&&{title:"Processes",style:"number w7 small",cell:Um},{title:"Waiting",style:"number w6",cell:r=>M(r.queued)},{title:"Serv\
-ed",style:"number w8 small",cell:r=>M(r.done)},{title:"Failed",style:"number w6 small",cell:({failed:r})=>r===null?ce:M(r)}];return o.length>0&&l`<${L}>
-		<${ye} label="Pages and pools" columns=${s} rows=${o}
+{title:"Busy",style:"number w6",cell:r=>`${r.running} of ${_w(r)}`},o.some(Ls)&&{title:"Processes",style:"number w7 small",cell:e$},{title:"Waiting",style:"number w6",cell:r=>M(r.queued)},{title:"Serv\
+ed",style:"number w8 small",cell:r=>M(r.done)},{title:"Failed",style:"number w6 small",cell:({failed:r})=>r===null?de:M(r)}];return o.length>0&&l`<${L}>
+		<${_e} label="Pages and pools" columns=${s} rows=${o}
 			id=${r=>r.name} />
-	<//>`}var fw=new Map([["",[mm,""]],["pages",[lm,"pages","route"]],["queues",[Np,"queues"]],["queue",[Lp,"queues","name"]],["jobs",[jp,"jobs"]],["job",[Lf,"jobs","queue","id","step"]],["names",[em,"names"]],
-["name",[tm,"names","name","queue"]],["batches",[hu,"batches"]],["schedules",[Tm,"schedules"]],["schedule",[Om,"schedules","name"]],["scheduled-task",[gm,"schedules","id"]],["locks",[Jp,"locks"]],["wo\
-rkers",[zm,"workers"]],["channels",[bu,"channels"]],["cluster",[$u,"cluster"]]]);function dw(){let e=Xc(),[t,n]=B({}),o=pe(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await ba()})}catch(r){
-let a=ot(r);n(i=>({data:[401,403].includes(a.status)?void 0:i.data,problem:a})),setTimeout(s,Te)}o.current=!1}}return xe(()=>{s(),Mo.addEventListener("refused",s),addEventListener("storage",s)},[]),t.
-data?!qr()||e.view==="sign-in"?l`<${Mm} address=${e} onDone=${s} />`:l`<${pw} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${ne} of=${t} /></main>`}function pw({address:e,
-onSignOut:t}){let{view:n,params:o}=e,s=j("overview",$e),{data:r,problem:a}=s;xe(()=>r&&tu(r.at),[r]),su(),hw();let[i,c,...f]=fw.get(n)??[$w,"none"],d=JSON.stringify([n,f.map(_=>o[_])]),m=ou(e,d),$=r&&
-!a&&!r.nodes.leader&&n!==""&&n!=="cluster",h=r?l`<${mw} key=${d}>
-			<${Cm} address=${{view:n,params:o}}><${i} params=${o} overview=${r} /><//>
+	<//>`}var yw=new Map([["",[vm,""]],["pages",[mm,"pages","route"]],["queues",[Bp,"queues"]],["queue",[jp,"queues","name"]],["jobs",[Yp,"jobs"]],["job",[jf,"jobs","queue","id","step"]],["names",[im,"names"]],
+["name",[cm,"names","name","queue"]],["batches",[wu,"batches"]],["schedules",[Rm,"schedules"]],["schedule",[Lm,"schedules","name"]],["scheduled-task",[Sm,"schedules","id"]],["locks",[tm,"locks"]],["wo\
+rkers",[Zm,"workers"]],["channels",[ku,"channels"]],["cluster",[yu,"cluster"]]]);function vw(){let e=su(),[t,n]=j({}),o=ue(!1);async function s(){if(!o.current){o.current=!0;try{n({data:await ya()})}catch(r){
+let a=rt(r);n(i=>({data:[401,403].includes(a.status)?void 0:i.data,problem:a})),setTimeout(s,Te)}o.current=!1}}return xe(()=>{s(),Mo.addEventListener("refused",s),addEventListener("storage",s)},[]),t.
+data?!Dr()||e.view==="sign-in"?l`<${qm} address=${e} onDone=${s} />`:l`<${kw} address=${e} onSignOut=${s} />`:l`<main class="alone" aria-busy=${!t.problem}><${ne} of=${t} /></main>`}function kw({address:e,
+onSignOut:t}){let{view:n,params:o}=e,s=B("overview",ge),{data:r,problem:a}=s;xe(()=>r&&lu(r.at),[r]),cu(),Sw();let[i,c,...f]=yw.get(n)??[Tw,"none"],d=JSON.stringify([n,f.map(w=>o[w])]),m=iu(e,d),h=r&&
+!a&&!r.nodes.leader&&n!==""&&n!=="cluster",$=r?l`<${xw} key=${d}>
+			<${Fm} address=${{view:n,params:o}}><${i} params=${o} overview=${r} /><//>
 		<//>`:l`<${ne} of=${s} />`;return l`<button class="skip" onClick=${()=>m.current?.focus()}>Skip to the content</button>
-		<${fu} entry=${c} overview=${r} away=${!!a} onSignOut=${t} />
+		<${hu} entry=${c} overview=${r} away=${!!a} onSignOut=${t} />
 		<main ref=${m} tabindex="-1">
 			<div role="alert">
-				${r&&a&&l`<${Q} tone="bad">
-					<b>${Oe(a.message)}</b> What you see may be old. This page keeps trying.
+				${r&&a&&l`<${U} tone="bad">
+					<b>${Me(a.message)}</b> What you see may be old. This page keeps trying.
 				<//>`}
-				${$&&l`<${Q} tone="bad">
+				${h&&l`<${U} tone="bad">
 					<b>The cluster has no leader.</b> Nothing can change, and what you see may be old.
 				<//>`}
 			</div>
-			${h}
+			${$}
 		</main>
-		<${cu} />`}function mw({children:e}){let[t]=Uc(n=>reportError(n));return t?l`<${Q} tone="bad">
+		<${mu} />`}function xw({children:e}){let[t]=Yc(n=>reportError(n));return t?l`<${U} tone="bad">
 		<b>This view cannot be drawn.</b> If pogod was upgraded, reload the page.
 		Otherwise this is a bug: ${String(t)}
-	<//>`:e}function hw(){It(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
-if(n.preventDefault(),e())return e()?.focus();addEventListener("hashchange",()=>setTimeout(()=>e()?.focus()),{once:!0}),lo(A("jobs"))}}return addEventListener("keydown",t),()=>removeEventListener("key\
-down",t)},[])}function $w(){return l`<${ge} title="Not found" />
-		<${L}><${oe} title="No view has this address">Begin at <a href=${A("")}>the overview</a>.<//><//>`}document.body.replaceChildren();Fc(l`<${dw} />`,document.body);
+	<//>`:e}function Sw(){It(()=>{let e=()=>document.querySelector("main input[type=search]");function t(n){if(!(n.key!=="/"||n.ctrlKey||n.metaKey)&&!document.querySelector("input:focus, dialog[open]")){
+if(n.preventDefault(),e())return e()?.focus();addEventListener("hashchange",()=>setTimeout(()=>e()?.focus()),{once:!0}),ao(E("jobs"))}}return addEventListener("keydown",t),()=>removeEventListener("key\
+down",t)},[])}function Tw(){return l`<${be} title="Not found" />
+		<${L}><${se} title="No view has this address">Begin at <a href=${E("")}>the overview</a>.<//><//>`}document.body.replaceChildren();Bc(l`<${vw} />`,document.body);

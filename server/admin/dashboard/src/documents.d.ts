@@ -482,6 +482,7 @@ declare namespace Api {
 		parent?: Parent;
 		payload: string;
 		payload_bytes: number;
+		predecessor?: string;
 		priority: number;
 		progress?: Progress;
 		pushed_at: Time;
@@ -651,6 +652,7 @@ declare namespace Api {
 		payload: string;
 		payload_bytes: number;
 		payload_corrected?: boolean;
+		predecessor?: string;
 		priority: number;
 		progress?: Progress;
 		pushed_at: Time;
@@ -706,6 +708,7 @@ declare namespace Api {
 		names: Array<JobShare>;
 		queues: Array<JobShare>;
 		reasons: Array<JobShare>;
+		set_aside?: number;
 		sleeping: number;
 	}
 
@@ -1025,6 +1028,13 @@ declare namespace Api {
 		reason: string;
 	}
 
+	interface NamePause {
+		jobs: number;
+		name: string;
+		queue: string;
+		until: Time | null;
+	}
+
 	interface NewChild {
 		key: string;
 		options?: unknown;
@@ -1305,6 +1315,8 @@ declare namespace Api {
 		limited: Array<LimitedQueue>;
 		limited_total: number;
 		paused: Array<string>;
+		paused_names: Array<NamePause>;
+		paused_names_total: number;
 		paused_total: number;
 		total: number;
 	}
@@ -1383,13 +1395,21 @@ declare namespace Api {
 	interface Pause {
 		for?: number;
 		group?: string;
+		name?: string;
 	}
 
 	interface Paused {
 		for?: number;
 		group?: string;
+		name?: string;
 		paused: boolean;
 		queue: string;
+	}
+
+	interface PausedName {
+		jobs: number;
+		name: string;
+		until: Time | null;
 	}
 
 	interface Plot {
@@ -1514,6 +1534,7 @@ declare namespace Api {
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
+		on_duplicate?: "replace" | "debounce";
 		payload: string;
 		priority?: number;
 		tags?: Array<string>;
@@ -1541,6 +1562,7 @@ declare namespace Api {
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
+		on_duplicate?: "replace" | "debounce";
 		payloads: Array<string>;
 		priority?: number;
 		tags?: Array<string>;
@@ -1562,6 +1584,7 @@ declare namespace Api {
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
+		on_duplicate?: "replace" | "debounce";
 		priority?: number;
 		tags?: Array<string>;
 		takes_key_from?: string;
@@ -1578,6 +1601,7 @@ declare namespace Api {
 		lacks_lock?: boolean;
 		message?: string;
 		ok: boolean;
+		replaced?: boolean;
 	}
 
 	interface PushResults {
@@ -1591,6 +1615,7 @@ declare namespace Api {
 		duplicate?: boolean;
 		id: string;
 		queue: string;
+		replaced?: boolean;
 	}
 
 	interface PushedJob {
@@ -1631,6 +1656,7 @@ declare namespace Api {
 		oldest_pending_at: Time | null;
 		override_until: Time | null;
 		paused: boolean;
+		paused_names: Array<PausedName>;
 		paused_until: Time | null;
 		pending: number;
 		postponed: number;
@@ -1638,6 +1664,7 @@ declare namespace Api {
 		queue: string;
 		ready: boolean;
 		released: number;
+		replaced: number;
 		reserved: number;
 		reserved_total: number;
 		retried: number;
@@ -1825,6 +1852,7 @@ declare namespace Api {
 
 	interface Resume {
 		group?: string;
+		name?: string;
 	}
 
 	interface Retry {

@@ -12,6 +12,8 @@ test("a delayed job says why it is delayed", () => {
 		["Waiting", { awaits: { kind: "signal", name: "paid" } }],
 		["Waiting", { awaits: { kind: "children", name: "resize" } }],
 		["Waiting", { attempts: 1, history: [{ outcome: "error" }, { outcome: "postponed" }] }],
+		["Paused", { attempts: 1, waits_for: "name_pause" }],
+		["Waiting", { waits_for: "predecessor" }],
 		["Running", { state: "reserved", attempts: 1 }],
 	]) {
 		assert.equal(stateOf({ state: "delayed", attempts: 0, awaits: null, ...job }), want, JSON.stringify(job));

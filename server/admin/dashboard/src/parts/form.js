@@ -79,15 +79,17 @@ const spans = [60, 300, 900, 3600, 4 * 3600, 12 * 3600, 86_400, 7 * 86_400];
 
 /**
  * The field "for", in seconds.
+ * @param {{endless?: boolean}} props endless: it also offers 0 for no end, and begins with that
  * @returns {Drawn}
  */
-export function HowLong() {
-	const [chosen, setChosen] = useState("900");
+export function HowLong({ endless }) {
+	const [chosen, setChosen] = useState(endless ? "0" : "900");
 	/** @param {{currentTarget: HTMLSelectElement}} event @returns {void} */
 	const onChange = (event) => setChosen(event.currentTarget.value);
 
 	return html`<${Field} label="How long">
 		<select name="for" value=${chosen} onChange=${onChange}>
+			${endless && html`<option value="0">Until it is resumed</option>`}
 			${spans.map((seconds) => html`<option value=${seconds}>${span(seconds)}</option>`)}
 		</select>
 	<//>`;

@@ -1,8 +1,10 @@
-// What ready jobs wait for, other than a free process.
+// What jobs that are due wait for, other than a free process.
 
 /** @type {Map<string, {label: string, cause: string}>} */
 const waits = new Map([
 	["pause", { label: "Paused", cause: "the end of the pause" }],
+	["name_pause", { label: "Paused", cause: "the end of its class's pause" }],
+	["predecessor", { label: "Waiting", cause: "the end of the job before it" }],
 	["hold", { label: "Held", cause: "the end of the queue's hold" }],
 	["concurrency", { label: "Concurrency", cause: "the queue's concurrency limit" }],
 	["rate", { label: "Rate", cause: "the queue's rate limit" }],

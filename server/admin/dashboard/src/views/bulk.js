@@ -44,8 +44,8 @@ const run = {
 	verb: "Run",
 	doing: "Making ready",
 	done: "Made ready",
-	effect: "Their delay, back-off or sleep ends now. A wait for a signal or for children goes on.",
-	skips: ", or waited for a signal or for children",
+	effect: "Their delay, back-off or sleep ends now. A wait for a signal, other jobs or a paused class goes on.",
+	skips: ", or waited for a signal, other jobs or a paused class",
 	options: { time_out_waits: "false" }, // so that a node which would end the waits refuses the request
 };
 
@@ -53,9 +53,9 @@ const run = {
 const timeOut = {
 	...run,
 	effect: "Their delay, back-off or sleep ends now. Each wait for a signal times out, and its job then refuses " +
-		"the signal. A wait for children goes on.",
+		"the signal. A wait for other jobs or a paused class goes on.",
 	danger: true,
-	skips: ", or waited for children",
+	skips: ", or waited for other jobs or a paused class",
 	options: { time_out_waits: "true" },
 };
 

@@ -15,6 +15,7 @@ import { Progress } from "../parts/progress.js";
 import { isOffer, remoteName, supervisorOf } from "../parts/remote.js";
 import { Output, Reason } from "../parts/trace.js";
 import { causeOf } from "../parts/waits.js";
+import { SetAsideNote } from "../parts/waitsfor.js";
 import { useNodeNames } from "./cluster.js";
 import { Failure } from "./failure.js";
 import { ChildOf, Family } from "./family.js";
@@ -88,6 +89,7 @@ export function Job({ params }) {
 		${job.state === "delayed" && !job.awaits && job.due_at && html`<${Note} tone="calm">
 			${delayOf(job)} ${moment(unix(job.due_at))} (<${When} at=${job.due_at} />).
 		<//>`}
+		<${SetAsideNote} job=${job} />
 		${job.state === "failed" && html`<${Failure} job=${job} />`}
 		${job.progress && html`<${Card} title=${job.state === "reserved" ? "Progress" : "Last progress"}>
 			<div class="inside"><${Progress} of=${job.progress} running=${job.state === "reserved"} /></div>
@@ -209,7 +211,9 @@ function Present({ job, nameOf }) {
 		<//>`;
 	}
 
-	if (state === "ready") return html`<${Event} title="Waits for ${causeOf(job.waits_for)}" tone="accent" />`;
+	if (state === "ready" || job.waits_for) {
+		return html`<${Event} title="Waits for ${causeOf(job.waits_for)}" tone="accent" />`;
+	}
 	if (state === "delayed") return html`<${Event} title="Due" at=${job.due_at} tone="accent" />`;
 	if (isOffer(job.worker)) return html`<${Event} title="A remote worker is about to start it" tone="accent" />`;
 	return state === "reserved" && html`

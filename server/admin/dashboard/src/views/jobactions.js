@@ -2,7 +2,7 @@
 import { toJob } from "../address.js";
 import { pathOf, send } from "../api.js";
 import { cancelledWith, relativesOfDelete } from "../family.js";
-import { stateOf } from "../states.js";
+import { isSetAside, stateOf } from "../states.js";
 import { Action } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
@@ -62,6 +62,7 @@ export function JobActions({ job, inRow, onGone }) {
 	const run = async () => {
 		const body = { time_out_waits: awaits?.kind === "signal" };
 		await send("POST", pathOf("queues", queue, "jobs", id, "run"), body);
+		if (job.predecessor) return { text: "The job is due, and runs once the job before it has ended." };
 		return { text: "The job is ready, and runs when a worker is free." };
 	};
 
@@ -86,7 +87,7 @@ export function JobActions({ job, inRow, onGone }) {
 
 	// A row has room for one button. For a job that waits, that is the signal.
 	const waits = awaits?.kind === "signal";
-	const runs = state === "delayed" && awaits?.kind !== "children" && !(waits && inRow);
+	const runs = state === "delayed" && !isSetAside(job) && awaits?.kind !== "children" && !(waits && inRow);
 
 	return html`${state === "failed" && retryButton}
 		${waits && html`<${SignalButton} job=${job} label=${inRow ? "Signal…" : "Send a signal…"} style=${style} />`}

@@ -6,6 +6,7 @@ import { attemptsInBrief, attemptsOf } from "../attempts.js";
 import { count, duration, headline, none, now, plural, sentence, shortHeadline, stateNames, unix } from "../format.js";
 import { summary } from "../jobdata.js";
 import { often, seldom, usePoll } from "../poll.js";
+import { isSetAside } from "../states.js";
 import { waitsForever } from "../steps.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
@@ -13,7 +14,7 @@ import { Badge, Card, Empty, Heading, Name, Note, When } from "../parts/layout.j
 import { Progress, useProgress } from "../parts/progress.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { pageSize, Table } from "../parts/table.js";
-import { causeOf } from "../parts/waits.js";
+import { WaitsFor } from "../parts/waitsfor.js";
 import { BulkButtons } from "./bulk.js";
 import { ChildOf, Tally } from "./family.js";
 import { HoldButton } from "./groups.js";
@@ -223,9 +224,10 @@ function Results({ results, state = "", narrowed }) {
  * The time that the list of a state shows. In the list of all states, it is the one that gives the job its place.
  * @param {Api.FoundJob} job
  * @param {string} state
- * @returns {string}
+ * @returns {string | null} null: it has no due time
  */
 function timeOf(job, state) {
+	if (state && isSetAside(job)) return null;
 	return job.ended_at ?? job.reserved_at ?? (state ? job.due_at : job.ready_at) ?? job.pushed_at;
 }
 
@@ -260,7 +262,7 @@ const timesOf = (attempt) => [unix(attempt.started_at), unix(attempt.ended_at)];
 /** @param {{job: Api.FoundJob, withState: boolean, latest?: Api.Progress}} props @returns {Drawn} */
 function About({ job, withState, latest }) {
 	const line = useMemo(() => summary(job.payload, job.tags), [job.payload, job.id]);
-	const waits = job.waits_for && job.waits_for !== "pause" && `Waits for ${causeOf(job.waits_for)}`;
+	const waits = job.waits_for && job.waits_for !== "pause" && html`<${WaitsFor} job=${job} />`;
 
 	// If the job ends while its row stands still, its bar must not go back.
 	const known = useMemo(() => ({ progress: job.progress }), [job]);
@@ -278,7 +280,7 @@ function About({ job, withState, latest }) {
 			<${Progress} of=${known.progress} running=${job.state === "reserved"} />
 		`}
 		${job.awaits && html`<p class="muted"><${Awaits} awaits=${job.awaits} /></p>`}
-		${delayed && withState && !waitsForever(job) && html`<p class="muted">
+		${delayed && withState && job.due_at && !waitsForever(job) && html`<p class="muted">
 			${job.awaits && job.awaits.kind !== "sleep" ? "Times out" : "Due"} <${When} at=${job.due_at} />
 		</p>`}
 		${job.children && html`<${Tally} of=${job.children} />`}
@@ -298,7 +300,7 @@ const whenEmpty = new Map([
 	["ready", ["No job is ready", "Each job has found a free process."]],
 	[
 		"delayed",
-		["No job is delayed", "Jobs show here while they wait for their time, an attempt, a signal or children."],
+		["No job is delayed", "Jobs show here while they wait for their time, a signal, other jobs or a resume."],
 	],
 	["reserved", ["No job is running", "A job shows here while a worker runs it."]],
 	["failed", ["No failed jobs", "A job that has used up its attempts is kept here, until you retry or delete it."]],

@@ -1,6 +1,6 @@
 // The kinds of jobs. Those without a name stand under their queue.
 import { to } from "../address.js";
-import { withQuery } from "../api.js";
+import { mayOperate, withQuery } from "../api.js";
 import { amount, count, duration, none } from "../format.js";
 import { calmly, usePoll } from "../poll.js";
 import { CountPlots, RangeChoice, rangeOf, TimePlots, useHistory } from "../parts/history.js";
@@ -8,6 +8,7 @@ import { html } from "../parts/html.js";
 import { Card, CountLink, Empty, Figure, Heading, Match, matches, Missing, Name, Note } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
+import { AllNamePauses, PauseNameButton } from "./namepauses.js";
 
 /** @typedef {"pushed" | "done" | "failed" | "wait_p50" | "wait_p95" | "run_p50" | "run_p95"} Order */
 
@@ -38,7 +39,7 @@ function slowdownOf(table, row) {
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function Names({ params }) {
+export function Names({ params, overview }) {
 	const range = rangeOf(params);
 	const polled = useNames(range);
 	const order = orders.find((key) => key === params.order) ?? "done";
@@ -66,7 +67,7 @@ export function Names({ params }) {
 		cell: (row) => duration(row[key]),
 	});
 
-	/** @type {import("../parts/table.js").Column<Api.HistoryRow>[]} */
+	/** @type {(import("../parts/table.js").Column<Api.HistoryRow> | false)[]} */
 	const columns = [
 		{
 			title: "Job class",
@@ -96,6 +97,11 @@ export function Names({ params }) {
 		time("Wait p95", "wait_p95", "medium"),
 		time("Median run", "run_p50", "medium"),
 		time("Run p95", "run_p95", "small"),
+		mayOperate() && {
+			title: "Actions",
+			style: "buttons w7 small",
+			cell: (row) => row.name && html`<${PauseNameButton} name=${row.name} style="small" />`,
+		},
 	];
 
 	const noNames = params.match ? "No job has had such a class" : `No jobs in the last ${range}`;
@@ -103,6 +109,7 @@ export function Names({ params }) {
 			<${Match} label="Find a class" value=${params.match} />
 			<${RangeChoice} range=${range} />
 		<//>
+		<${AllNamePauses} overview=${overview} />
 		<${Card}>
 			${!polled.data && html`<${Missing} of=${polled} />`}
 			${polled.data && found.length === 0 && html`<${Empty} title=${noNames}>
@@ -119,7 +126,7 @@ export function Names({ params }) {
 }
 
 /** @param {ViewProps} props @returns {Drawn} */
-export function OneName({ params }) {
+export function OneName({ params, overview }) {
 	const { name = "", queue = "" } = params;
 	const filter = filterOf(params);
 	const range = rangeOf(params);
@@ -132,6 +139,7 @@ export function OneName({ params }) {
 	const above = ["Job classes", to("names", { range: params.range })];
 	return html`<${Heading} title=${name || `Unnamed in ${queue}`} above=${above}>
 			<a class="button" href=${to("jobs", filter)}>Show its jobs</a>
+			${name && html`<${PauseNameButton} name=${name} />`}
 			<${RangeChoice} range=${range} />
 		<//>
 		${slowdown && html`<${Note} tone="warn">${slowdown}, in the median.<//>`}
@@ -147,6 +155,7 @@ export function OneName({ params }) {
 			<${Figure} label="Median run" value=${duration(row?.run_p50 ?? null)} note="half are quicker" />
 			<${Figure} label="Run p95" value=${duration(row?.run_p95 ?? null)} note="1 in 20 runs longer" />
 		</div>
+		${name && html`<${AllNamePauses} overview=${overview} name=${name} />`}
 		<${CountPlots} history=${history} backlog=${false} />
 		<${TimePlots} history=${history} />
 		<${Reasons} polled=${reasons} filter=${filter} />`;

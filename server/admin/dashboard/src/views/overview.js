@@ -6,6 +6,7 @@ import { html } from "../parts/html.js";
 import { Card, Figure, Heading, Missing } from "../parts/layout.js";
 import { Reasons, useReasons } from "../parts/reasons.js";
 import { Health } from "./health.js";
+import { AllNamePauses } from "./namepauses.js";
 import { Outboxes } from "./outboxes.js";
 import { RecentPages } from "./pages.js";
 import { NoQueues, QueueTable } from "./queues.js";
@@ -40,6 +41,7 @@ export function Overview({ params, overview }) {
 			<${Figure} label="Failed" value=${count(jobs.failed)} tone=${jobs.failed ? "bad" : undefined}
 				note="${amount(lastMinute(hour, "failed"))} more a minute" href=${to("jobs", { state: "failed" })} />
 		</div>
+		<${AllNamePauses} overview=${overview} />
 		<${RecentPages} pages=${overview.pages} />
 		<${Outboxes} list=${overview.outboxes} />
 		<div class="halves">

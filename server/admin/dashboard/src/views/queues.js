@@ -1,6 +1,6 @@
 import { to } from "../address.js";
 import { mayOperate, pathOf, withQuery } from "../api.js";
-import { age, amount, count, duration, none, now, stateNames, unix } from "../format.js";
+import { age, amount, count, duration, none, now, plural, stateNames, unix } from "../format.js";
 import { often, seldom, usePoll } from "../poll.js";
 import { PauseButton } from "../parts/action.js";
 import { outlookOf, useForecasts } from "../parts/forecast.js";
@@ -12,6 +12,7 @@ import { firstRow, Pages, pageSize, Table } from "../parts/table.js";
 import { briefly, causeOf } from "../parts/waits.js";
 import { Groups } from "./groups.js";
 import { Limits, OverrideButton, PauseForButton, Resumes } from "./limits.js";
+import { NamePauses, pausesOf } from "./namepauses.js";
 
 /** The seconds that a job must have waited until a table speaks of a backlog. */
 const backlogAfter = 10;
@@ -44,6 +45,7 @@ export function Queues({ params, overview }) {
 			<${Match} label="Find a queue" value=${params.match} />
 			<${Choice} label="Order" param="order" value=${order} options=${orders} />
 		<//>
+		<${NamePauses} pauses=${data?.queues.flatMap(pausesOf) ?? []} />
 		<${Card}>
 			${!data && html`<${Missing} of=${polled} />`}
 			${data?.total === 0 && empty}
@@ -69,7 +71,8 @@ export function QueueBadge({ queue, unserved }) {
 	if (unserved.includes(queue.queue)) return html`<${Badge} tone="bad">No worker<//>`;
 	if (queue.held_until) return html`<${Badge} tone="warn">Held<//>`;
 
-	const wait = queue.waits_for;
+	const { waits_for: wait, paused_names: { length: names } } = queue;
+	if (!wait && names > 0) return html`<${Badge} tone="warn">${plural(names, "class", "classes")} paused<//>`;
 	return wait && html`<span class="badge accent" title="Its jobs wait for ${causeOf(wait)}">
 		${briefly(wait)}
 	</span>`;
@@ -178,18 +181,24 @@ export function OneQueue({ params, overview }) {
 	/** @param {Api.State} state @returns {{value: string, href: string}} */
 	const jobs = (state) => ({ value: count(countsOf(data)[state]), href: to("jobs", { queue, state }) });
 	const awaited = !data.waits_for ? "a process" : /pause|hold/.test(data.waits_for) ? "a resume" : "a limit";
+	const paused = data.paused_names.reduce((sum, pause) => sum + pause.jobs, 0);
 	return html`${heading}
 		<div class="figures">
 			<${Figure} label="Ready" ...${jobs("ready")} note="wait for ${awaited}" />
 			<${Figure} label="Oldest wait" value=${data.waiting_since ? age(data.waiting_since) : none}
 				note="of those" />
-			<${Figure} label="Delayed" ...${jobs("delayed")} note="are not due yet" />
+			<${Figure} label="Delayed" ...${jobs("delayed")}
+				note=${paused ? `${count(paused)} of them paused` : "are not due yet"} />
 			<${Figure} label=${stateNames.reserved} ...${jobs("reserved")} note="on workers" />
 			<${Figure} label="Failed" ...${jobs("failed")} note="wait for you"
 				tone=${data.failed ? "bad" : undefined} />
 			<${Figure} label="Completed" ...${jobs("completed")} note="are kept" />
 		</div>
 		${polled.problem?.status !== 404 && html`<${Backlog} queue=${data} />`}
+		${data.replaced > 0 && html`<p class="reach muted">
+			${plural(data.replaced, "push has", "pushes have")} replaced the payload of a waiting job.
+		</p>`}
+		<${NamePauses} pauses=${pausesOf(data)} />
 		<div class="restraints"><${Limits} queue=${data} /><${Groups} queue=${data} /></div>
 		<${CountPlots} history=${history} />
 		<${TimePlots} history=${history} />
