@@ -32,7 +32,8 @@ func TakeStock(s *State, tx *storage.Tx, now int64, mostListed int) (all []Stock
 			continue
 		}
 
-		stock := Stock{Name: q.name, Gauges: q.gauges, Paused: q.limiter.isPausedForGood(), PausedNames: q.pauses.Names()}
+		stock := Stock{Name: q.name, Gauges: q.gauges, Paused: q.limiter.isPausedForGood()}
+		stock.PausedNames = q.pauses.Names()
 		err := eachWithSteps(s, tx, q, func(j *Job) {
 			stock.WithSteps++
 			if j.Awaits.Kind == SignalStep {

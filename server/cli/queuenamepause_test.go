@@ -147,7 +147,8 @@ func TestDrainOutlastsPausesOfNamesThatHoldNothingForGood(t *testing.T) {
 	t.Parallel()
 	addr, q := withFailed(t, 0, 0)
 	q.now = func(d *api.Queue) {
-		d.PausedNames = []queuejson.PausedName{{Name: "Timed", Until: new(noon.Add(time.Hour)), Jobs: 3}, {Name: "Empty"}}
+		timed := queuejson.PausedName{Name: "Timed", Until: new(noon.Add(time.Hour)), Jobs: 3}
+		d.PausedNames = []queuejson.PausedName{timed, {Name: "Empty"}}
 	}
 	k := newTicking(screens{})
 	code := k.execute(t.Context(), []string{"queue", "drain", "mail", "--timeout", "1s", "--admin", addr})
