@@ -1532,10 +1532,10 @@ title:y,order:k,style:`number w7 ${O}`,cell:x=>ae(x[k])}),$=[{title:"Job class",
 						href=${E("name",{name:y.name,queue:y.name?"":y.queue,range:e.range})}>
 					${y.name?l`<${ot} name=${y.name} />`:l`<span class="muted">Unnamed in </span>${y.queue}`}
 				</a>
-				${f.get(y)&&l`<p class="remark warn">${f.get(y)}</p>`}`},{title:"Completed",order:"done",style:"number w7",cell:y=>M(y.done)},{title:"A minute",style:"number w6 large",cell:y=>rm(y,c)},{title:"Fai\
-led",order:"failed",style:"number w6",cell:y=>y===i?M(y.failed):l`<${bn} n=${y.failed} tone="bad" label="failed"
+				${f.get(y)&&l`<p class="remark warn">${f.get(y)}</p>`}`},{title:"Completed",order:"done",style:"number w7",cell:y=>M(y.done)},{title:"A minute",style:"number w6 huge",cell:y=>rm(y,c)},{title:"Fail\
+ed",order:"failed",style:"number w6",cell:y=>y===i?M(y.failed):l`<${bn} n=${y.failed} tone="bad" label="failed"
 					href=${E("jobs",{state:"failed",...om(y)})} />`},{title:"Failure rate",style:"number w7 large muted",cell:lm},h("Median wait","wait_p50","large"),h("Wait p95","wait_p95","medium"),h("Median run",
-"run_p50","medium"),h("Run p95","run_p95","small"),We()&&{title:"Actions",style:"buttons w7 small",cell:y=>y.name&&l`<${Bi} name=${y.name} style="small" />`}],w=e.match?"No job has had such a class":`\
+"run_p50","medium"),h("Run p95","run_p95","small"),We()&&{title:"Actions",style:"buttons w7 large",cell:y=>y.name&&l`<${Bi} name=${y.name} style="small" />`}],w=e.match?"No job has had such a class":`\
 No jobs in the last ${n}`;return l`<${be} title="Job classes">
 			<${St} label="Find a class" value=${e.match} />
 			<${Yn} range=${n} />

@@ -10,7 +10,7 @@ import { html } from "./html.js";
  * @typedef {object} Column
  * @property {Drawn} title
  * @property {(row: Row) => Drawn} cell
- * @property {string} [style] classes: "number" and a width; "medium" and "large" hide it where there is less room
+ * @property {string} [style] classes: "number" and a width; "medium", "large" and "huge" hide it in less room
  * @property {string} [order] the value of the parameter order that sorts by it
  */
 

@@ -82,7 +82,7 @@ export function Names({ params, overview }) {
 				${slowdowns.get(row) && html`<p class="remark warn">${slowdowns.get(row)}</p>`}`,
 		},
 		{ title: "Completed", order: "done", style: "number w7", cell: (row) => count(row.done) },
-		{ title: "A minute", style: "number w6 large", cell: (row) => rate(row, seconds) },
+		{ title: "A minute", style: "number w6 huge", cell: (row) => rate(row, seconds) },
 		{
 			title: "Failed",
 			order: "failed",
@@ -99,7 +99,7 @@ export function Names({ params, overview }) {
 		time("Run p95", "run_p95", "small"),
 		mayOperate() && {
 			title: "Actions",
-			style: "buttons w7 small",
+			style: "buttons w7 large",
 			cell: (row) => row.name && html`<${PauseNameButton} name=${row.name} style="small" />`,
 		},
 	];
