@@ -14,6 +14,7 @@ import (
 	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/client"
+	"pogod/queue/queuejson"
 	"pogod/queue/search"
 	"pogod/server/admin/admintest"
 	"pogod/server/api"
@@ -36,14 +37,14 @@ func (q *queued) did(format string, args ...any) error {
 }
 
 func (q *queued) Queues(context.Context) ([]api.Queue, error) {
-	return []api.Queue{{Queue: "mail", Pending: 2}}, q.err
+	return []api.Queue{{Queue: "mail", Pending: 2, PausedNames: []queuejson.PausedName{}}}, q.err
 }
 
 func (q *queued) Queue(_ context.Context, name string) (api.Queue, error) {
 	if name == "nowhere" {
 		return api.Queue{}, queue.ErrUnknownQueue
 	}
-	return api.Queue{Queue: name}, q.err
+	return api.Queue{Queue: name, PausedNames: []queuejson.PausedName{}}, q.err
 }
 
 func (q *queued) failedPage(name string, f queue.Filter, before uint64, limit int) ([]*queue.Job, uint64, error) {

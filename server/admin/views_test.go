@@ -93,7 +93,7 @@ func TestOverviewSumsUp(t *testing.T) {
 		`"jobs":{"ready":435,"delayed":300,"reserved":200,"failed":400,"completed":1000}`,
 		`"queues":{"total":30,"paused":["Q00",`, `"Q18"],"paused_total":15,`,
 		`"limited":[{"queue":"Q01","waits_for":"rate"},{"queue":"Q03",`,
-		`"Q19","waits_for":"rate"}],"limited_total":15}`,
+		`"Q19","waits_for":"rate"}],"limited_total":15,`,
 		`"oldest":{"queue":"Q01","since":"1970-01-01T00:00:01Z","waits_for":"rate"},"unserved":[],"notes":[]`,
 		`"nodes":{"total":3,"down":["0c"],"silent":["bee"],"leader":"ant"}`,
 		`"schedules":{"total":3,"paused":1,"failing":["report"],"failing_total":1,` +
