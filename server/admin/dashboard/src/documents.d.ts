@@ -483,6 +483,7 @@ declare namespace Api {
 		parent?: Parent;
 		payload: string;
 		payload_bytes: number;
+		predecessor?: string;
 		priority: number;
 		progress?: Progress;
 		pushed_at: Time;
@@ -652,6 +653,7 @@ declare namespace Api {
 		payload: string;
 		payload_bytes: number;
 		payload_corrected?: boolean;
+		predecessor?: string;
 		priority: number;
 		progress?: Progress;
 		pushed_at: Time;
@@ -707,6 +709,7 @@ declare namespace Api {
 		names: Array<JobShare>;
 		queues: Array<JobShare>;
 		reasons: Array<JobShare>;
+		set_aside?: number;
 		sleeping: number;
 	}
 
@@ -1026,6 +1029,13 @@ declare namespace Api {
 		reason: string;
 	}
 
+	interface NamePause {
+		jobs: number;
+		name: string;
+		queue: string;
+		until: Time | null;
+	}
+
 	interface NewChild {
 		key: string;
 		options?: unknown;
@@ -1306,6 +1316,8 @@ declare namespace Api {
 		limited: Array<LimitedQueue>;
 		limited_total: number;
 		paused: Array<string>;
+		paused_names: Array<NamePause>;
+		paused_names_total: number;
 		paused_total: number;
 		total: number;
 	}
@@ -1384,13 +1396,21 @@ declare namespace Api {
 	interface Pause {
 		for?: number;
 		group?: string;
+		name?: string;
 	}
 
 	interface Paused {
 		for?: number;
 		group?: string;
+		name?: string;
 		paused: boolean;
 		queue: string;
+	}
+
+	interface PausedName {
+		jobs: number;
+		name: string;
+		until: Time | null;
 	}
 
 	interface Plot {
@@ -1515,6 +1535,7 @@ declare namespace Api {
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
+		on_duplicate?: "replace" | "debounce";
 		payload: string;
 		priority?: number;
 		tags?: Array<string>;
@@ -1542,6 +1563,7 @@ declare namespace Api {
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
+		on_duplicate?: "replace" | "debounce";
 		payloads: Array<string>;
 		priority?: number;
 		tags?: Array<string>;
@@ -1563,6 +1585,7 @@ declare namespace Api {
 		max_attempts?: number;
 		max_crashes?: number;
 		name?: string;
+		on_duplicate?: "replace" | "debounce";
 		priority?: number;
 		tags?: Array<string>;
 		takes_key_from?: string;
@@ -1579,6 +1602,7 @@ declare namespace Api {
 		lacks_lock?: boolean;
 		message?: string;
 		ok: boolean;
+		replaced?: boolean;
 	}
 
 	interface PushResults {
@@ -1592,6 +1616,7 @@ declare namespace Api {
 		duplicate?: boolean;
 		id: string;
 		queue: string;
+		replaced?: boolean;
 	}
 
 	interface PushedJob {
@@ -1632,6 +1657,7 @@ declare namespace Api {
 		oldest_pending_at: Time | null;
 		override_until: Time | null;
 		paused: boolean;
+		paused_names: Array<PausedName>;
 		paused_until: Time | null;
 		pending: number;
 		postponed: number;
@@ -1639,6 +1665,7 @@ declare namespace Api {
 		queue: string;
 		ready: boolean;
 		released: number;
+		replaced: number;
 		reserved: number;
 		reserved_total: number;
 		retried: number;
@@ -1826,6 +1853,7 @@ declare namespace Api {
 
 	interface Resume {
 		group?: string;
+		name?: string;
 	}
 
 	interface Retry {
