@@ -13,7 +13,7 @@ var Calls = map[Op]uint8{
 	Next: 1, Ended: 4, Wait: 4, Revision: 1, Accept: 1, AckAsync: 1, Reserve: 2, ReserveMany: 3, SettleMany: 1,
 	Dispatch: 3, Await: 2, Abandon: 0, NextTask: 4, TaskEnded: 5,
 	Publish: 4, Broadcast: 4, PublishWith: 5,
-	PushWith: 4, PushMany: 4, Touch: 3, List: 4, Delete: 2, Clear: 1, Pause: 2, Resume: 1, Postpone: 4,
+	PushWith: 4, PushMany: 4, Touch: 3, List: 4, Delete: 2, Clear: 1, Pause: 3, Resume: 2, Postpone: 4,
 	ReleaseAs: 5, FailAs: 4, Keep: 1, CallOff: 0, Follow: 2, Watch: 2, ReserveAhead: 2, Fill: 1,
 	LockAcquire: 6, LockAbandon: 0, LockRelease: 2, LockForceRelease: 1, LockRefresh: 3, LockGet: 1,
 	KVGet: 1, KVSet: 3, KVAdd: 3, KVIncrement: 4, KVDelete: 2, KVExtend: 3, KVClear: 1,

@@ -64,8 +64,10 @@
 //	Touch         queue, delivery, seconds   code
 //	List          queue, state, limit, cursor   code and JSON, or BadArgument
 //	Delete        queue, job id              code
-//	Clear         queue                      code and JSON; so is Resume
-//	Pause         queue, [time]              likewise; time in ms, 0 or left out: until it is resumed
+//	Clear         queue                      code and JSON
+//	Pause         queue, [time], [name]      code and JSON, or BadArgument; time in ms, 0 or left out: until it is
+//	                                         resumed; with a name, only the jobs that have it
+//	Resume        queue, [name]              likewise
 //	Postpone      queue, delivery, time, hold   code, or BadArgument; time in ms; hold is "", "group" or "queue"
 //	Next          worker                     1 and a delivery, or 0: leave the loop
 //	Wait          worker, wait, take, lease   as Next, or 1 and nothing after wait, in ms; take 0: no

@@ -305,22 +305,40 @@ static void on_queue(INTERNAL_FUNCTION_PARAMETERS, enum pogo_op op) {
 
 ZEND_FUNCTION(pogo_queue_purge_failed) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_PURGE_FAILED); }
 ZEND_FUNCTION(pogo_queue_clear) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_CLEAR); }
-ZEND_FUNCTION(pogo_queue_resume) { on_queue(INTERNAL_FUNCTION_PARAM_PASSTHRU, POGO_RESUME); }
 
-ZEND_FUNCTION(pogo_queue_pause) {
-  zend_string *queue;
-  double seconds = 0;
+/* Makes a pause or a resume. An empty name is sent too, so that the node refuses it. */
+static void call_for_name(zval *return_value, pogo_request *r, const zend_string *name) {
+  if (name) {
+    r->field[r->n++] = pogo_text(name);
+  }
+  pogo_call_json(return_value, r);
+}
+
+ZEND_FUNCTION(pogo_queue_resume) {
+  zend_string *queue, *name = NULL;
   ZEND_PARSE_PARAMETERS_START(1, 2)
     Z_PARAM_STR(queue)
     Z_PARAM_OPTIONAL
+    Z_PARAM_STR_OR_NULL(name)
+  ZEND_PARSE_PARAMETERS_END();
+
+  call_for_name(return_value, &POGO_REQUEST(POGO_RESUME, pogo_text(queue)), name);
+}
+
+ZEND_FUNCTION(pogo_queue_pause) {
+  zend_string *queue, *name = NULL;
+  double seconds = 0;
+  ZEND_PARSE_PARAMETERS_START(1, 3)
+    Z_PARAM_STR(queue)
+    Z_PARAM_OPTIONAL
     Z_PARAM_DOUBLE(seconds)
+    Z_PARAM_STR_OR_NULL(name)
   ZEND_PARSE_PARAMETERS_END();
   if (pogo_bad_delay(2, seconds)) {
     RETURN_THROWS();
   }
 
-  pogo_request r = POGO_REQUEST(POGO_PAUSE, pogo_text(queue), pogo_millis(seconds));
-  pogo_call_json(return_value, &r);
+  call_for_name(return_value, &POGO_REQUEST(POGO_PAUSE, pogo_text(queue), pogo_millis(seconds)), name);
 }
 
 /* Makes a push with $options. The node checks the options. */

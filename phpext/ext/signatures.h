@@ -47,8 +47,8 @@ FUNCTION(pogo_queue_list, IS_STRING, 2,
          STRING(queue) STRING(state) OPTIONAL(IS_LONG, limit, "100") OPTIONAL(IS_STRING, cursor, "''"))
 FUNCTION(pogo_queue_delete, IS_LONG, 2, STRING(queue) STRING(jobId))
 FUNCTION(pogo_queue_clear, IS_STRING, 1, STRING(queue))
-FUNCTION(pogo_queue_pause, IS_STRING, 1, STRING(queue) OPTIONAL(IS_DOUBLE, seconds, "0.0"))
-FUNCTION(pogo_queue_resume, IS_STRING, 1, STRING(queue))
+FUNCTION(pogo_queue_pause, IS_STRING, 1, STRING(queue) OPTIONAL(IS_DOUBLE, seconds, "0.0") NULLABLE(IS_STRING, name))
+FUNCTION(pogo_queue_resume, IS_STRING, 1, STRING(queue) NULLABLE(IS_STRING, name))
 
 /* Steps: steps.c, collect.c and functions.c */
 FUNCTION(pogo_queue_steps, IS_STRING, 2, STRING(queue) STRING(deliveryId))

@@ -72,6 +72,14 @@ func (q *fakeQueue) PauseFor(_ context.Context, name string, d time.Duration) er
 	return q.note("pause %s for %s", name, d)
 }
 
+func (q *fakeQueue) PauseName(_ context.Context, name, jobName string, d time.Duration) error {
+	return q.note("pause %s of %s for %s", jobName, name, d)
+}
+
+func (q *fakeQueue) ResumeName(_ context.Context, name, jobName string) error {
+	return q.note("resume %s of %s", jobName, name)
+}
+
 func (q *fakeQueue) Fail(_ context.Context, name, delivery, reason string) error {
 	return q.note("fail %s %s %s", name, delivery, reason)
 }

@@ -52,6 +52,8 @@ type Queue interface {
 	Pause(ctx context.Context, queue string) error
 	PauseFor(ctx context.Context, queue string, d time.Duration) error
 	Resume(ctx context.Context, queue string) error
+	PauseName(ctx context.Context, queue, jobName string, d time.Duration) error
+	ResumeName(ctx context.Context, queue, jobName string) error
 	Restart(ctx context.Context, queue, id string) (command.JobID, error)
 }
 
@@ -196,10 +198,12 @@ func (s *Server) Serve(c *link.Conn, op link.Op, f *link.Fields) error {
 		return s.delete(c, f)
 	case link.RetryFailed, link.RestartFailed, link.ForgetFailed:
 		return s.onFailedJob(c, op, f)
-	case link.PurgeFailed, link.Clear, link.Resume:
+	case link.PurgeFailed, link.Clear:
 		return s.onQueue(c, op, f)
 	case link.Pause:
 		return s.pause(c, f)
+	case link.Resume:
+		return s.resume(c, f)
 
 	case link.Publish, link.Broadcast, link.PublishWith:
 		return s.publish(c, op, f)
@@ -427,6 +431,9 @@ func (s *Server) answerJob(c caller, job client.Pushed, err error) error {
 	b = append(job.ID.Append(b), '"')
 	if job.Duplicate {
 		b = append(b, `,"duplicate":true`...)
+	}
+	if job.Replaced {
+		b = append(b, `,"replaced":true`...)
 	}
 	b = append(b, `,"code":1}`...)
 	return c.Answer(int32(command.Accepted), b)

@@ -205,7 +205,7 @@ const reference = `{"queue":"q","ready":true,"pending":1,"delayed":2,"reserved":
 	`"configured_limits":{"concurrency":0,"rate":"","group_concurrency":1,"group_rate":""},` +
 	`"override_until":"2025-11-22T22:57:53Z","paused_until":"2025-11-22T22:57:54Z","held_until":null,` +
 	`"waiting_since":"2025-11-22T22:57:52.5Z","backlog":3,"keeps_completed":false,"completed_since":null,` +
-	`"visibility_timeout":0}`
+	`"visibility_timeout":0,"replaced":0,"paused_names":[]}`
 
 func TestStatus(t *testing.T) {
 	t.Parallel()
@@ -237,7 +237,7 @@ func TestStatus(t *testing.T) {
 	for key, v := range unknown {
 		want := map[string]any{
 			"queue": "no", "ready": false, "paused": false, "waits_for": "", "limits": none, "configured_limits": none,
-			"keeps_completed": false,
+			"keeps_completed": false, "paused_names": []any{},
 		}[key]
 		if !reflect.DeepEqual(v, want) && (v != float64(0) || want != nil) {
 			t.Errorf("%s is %v", key, v)

@@ -125,20 +125,16 @@ func (s *Server) delete(c *link.Conn, f *link.Fields) error {
 }
 
 // onQueue answers the functions that take nothing but a queue.
-func (s *Server) onQueue(c *link.Conn, op link.Op, f *link.Fields) (err error) {
+func (s *Server) onQueue(c *link.Conn, op link.Op, f *link.Fields) error {
 	name := f.String()
 	if err := f.Done(); err != nil {
 		return err
 	}
 
-	n := uint64(1) // resume counts the queue itself
-	switch op {
-	case link.PurgeFailed:
-		n, err = s.queue.PurgeFailed(s.ctx, name)
-	case link.Clear:
-		n, err = s.queue.Clear(s.ctx, name)
-	default:
-		err = s.queue.Resume(s.ctx, name)
+	empty := s.queue.Clear
+	if op == link.PurgeFailed {
+		empty = s.queue.PurgeFailed
 	}
+	n, err := empty(s.ctx, name)
 	return s.answerCount(c, n, err)
 }

@@ -24,6 +24,7 @@ func TestPostpone(t *testing.T) {
 	for _, ms := range []int64{-1, maxDelay.Milliseconds() + 1, 1<<63 - 1} {
 		b.refuses(fmt.Sprint("postponed for ", ms), postponing("1-2:3", ms, ""))
 		b.refuses(fmt.Sprint("paused for ", ms), request(link.Pause, "q").Int(ms))
+		b.refuses(fmt.Sprint("a name paused for ", ms), request(link.Pause, "q").Int(ms).String("Mail"))
 	}
 
 	for name, holds := range map[string]command.Holds{
@@ -46,6 +47,10 @@ func TestPauseWithAndWithoutTime(t *testing.T) {
 		"pause old":        request(link.Pause, "old"),
 		"pause q":          request(link.Pause, "q").Int(0),
 		"pause q for 1.5s": request(link.Pause, "q").Int(1500),
+
+		"pause Mail of q for 0s":   request(link.Pause, "q").Int(0).String("Mail"),
+		"pause Mail of q for 1.5s": request(link.Pause, "q").Int(1500).String("Mail"),
+		"resume Mail of q":         request(link.Resume, "q").String("Mail"),
 	} {
 		if _, body := b.call(f); body != `{"ok":true,"count":1,"code":1}` || b.queue.last() != want {
 			t.Errorf("%s, called %q, want %q", body, b.queue.last(), want)

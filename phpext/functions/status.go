@@ -8,7 +8,8 @@ import (
 	"pogod/queue/queuejson"
 )
 
-// briefStatus is a status without its limits, waits, backlog and retention. Each field hides the one of that name.
+// briefStatus is a status without its limits, waits, backlog, retention and replacements. Each field hides the one of
+// that name.
 type briefStatus struct {
 	queuejson.Status
 
@@ -24,6 +25,8 @@ type briefStatus struct {
 	CompletedSince   struct{} `json:"completed_since,omitzero"`
 
 	VisibilityTimeout struct{} `json:"visibility_timeout,omitzero"`
+	Replaced          struct{} `json:"replaced,omitzero"`
+	PausedNames       struct{} `json:"paused_names,omitzero"`
 }
 
 // status falls back to the brief form, in which queue.MaxQueues fit one answer.
