@@ -257,15 +257,17 @@ final class Client
     }
 
     /** Stands for `pogo_queue_pause`. */
-    public function pause(string $queue, float $seconds = 0.0): string
+    public function pause(string $queue, float $seconds = 0.0, ?string $name = null): string
     {
-        return ($seconds === 0.0 ? $this->node->pause($queue) : $this->node->pauseFor($queue, $seconds))->json();
+        $answer = $seconds === 0.0 ? $this->node->pause($queue, $name) : $this->node->pauseFor($queue, $seconds, $name);
+
+        return $answer->json();
     }
 
     /** Stands for `pogo_queue_resume`. */
-    public function resume(string $queue): string
+    public function resume(string $queue, ?string $name = null): string
     {
-        return $this->node->resume($queue)->json();
+        return $this->node->resume($queue, $name)->json();
     }
 
     /**

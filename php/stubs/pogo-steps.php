@@ -36,7 +36,8 @@ function pogo_queue_steps(string $queue, string $deliveryId): string
  * If the job has that step already, the call returns the earlier result with `"duplicate":true`, and pushes nothing.
  *
  * A full queue does not refuse the result. But if a queue refuses one of the jobs, the call has the code of that push.
- * A job that is pushed with its parent's `unique_key` takes that key over.
+ * A job that is pushed with its parent's `unique_key` takes that key over. With `on_duplicate`, it also waits for the
+ * end of its parent.
  * A step pushes at most 1,000 jobs, with 14 MiB and 4,000 tags in total.
  *
  * @param string $result JSON
@@ -130,7 +131,7 @@ function pogo_queue_wait_for(string $queue, string $deliveryId, string $name, ?f
  *
  * @return string JSON, as `pogo_queue_children` returns it
  *
- * @throws ValueError for a bad name, key or option, and for `idempotency_key` and `takes_key_from`
+ * @throws ValueError for a bad name, key or option, and for `idempotency_key`, `takes_key_from` and `on_duplicate`
  */
 function pogo_queue_push_children(string $queue, string $deliveryId, string $name, array $children): string
 {

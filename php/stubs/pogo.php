@@ -153,6 +153,7 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * | `ready` | the node is ready, and the queue is declared |
  * | `paused` | it accepts pushes but delivers nothing |
  * | `paused_until`, `held_until` | when a pause for a time ends, and a hold of the queue; or null |
+ * | `paused_names` | for each paused name: `name`, `until` or null, and the `jobs` that wait only for it, as `delayed` |
  * | `limits` | those in force: `concurrency`, `rate`, `group_concurrency`, `group_rate`; 0 or `""` is none |
  * | `configured_limits`, `override_until` | those of the configuration; when they apply again, or null |
  * | `waits_for` | why none of its ready jobs may start, or `""` |
@@ -174,13 +175,14 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * | `dropped_full`, `dropped_payload_too_large`, `dropped_shutdown` | refused pushes, by reason |
  * | `backend_errors` | calls that answered *failed* (5) because of the node |
  * | `duplicates` | pushes whose key matched an earlier job |
+ * | `replaced` | pushes that gave their payload to a waiting job |
  * | `idempotency_keys` | keys that are kept now |
  *
  * `waits_for` is `pause`, `hold`, `concurrency`, `rate`, `group_hold`, `group_concurrency` or `group_rate`.
  *
  * The status of over 10,000 queues can be too large for one answer. Then it lacks the limits, `waits_for`,
- * `waiting_since`, `backlog`, `keeps_completed`, `completed_since`, `visibility_timeout` and the three times that end
- * in `_until`. The status of one queue always has them.
+ * `waiting_since`, `backlog`, `keeps_completed`, `completed_since`, `visibility_timeout`, `paused_names`, `replaced`
+ * and the three times that end in `_until`. The status of one queue always has them.
  *
  * An unknown queue gets an entry with `"ready":false` and zeros. Queues come in the order of the `[queue.NAME]` tables,
  * then the others by name. `default` is first if it has no table.
@@ -327,6 +329,7 @@ function pogo_queue_watch(array $queues, float $wait): bool {}
  * | `expires` | counts from the push, so it must be longer than `delay` | never |
  * | `unique_key` | a string of up to 256 bytes | |
  * | `unique_for` | counts from the push | until the job has ended |
+ * | `on_duplicate` | `replace` or `debounce`, if another job has the `unique_key` | this push is dropped |
  * | `takes_key_from` | the id of a job. If that has the `unique_key`, the new job takes it over. | |
  * | `lock` | `name`, `owner` and `ttl` of a lock that is taken in the same commit, and outlasts the job. If another push has taken it, this one is a duplicate. Any other holder gives *condition not met* (7). Not in a step. | |
  * | `failure_notice` | if pogod fails the job, its own queue or `failed_to` gets a dead letter | false |
@@ -338,6 +341,11 @@ function pogo_queue_watch(array $queues, float $wait): bool {}
  * A push that is refused does not use up its key. The node checks the options, so without a node the answer is
  * *unavailable* (2).
  *
+ * With `on_duplicate`, a holder of the key that has not begun gets this payload, name and tags. It keeps its id and its
+ * other options. `replace` keeps its place too, and `debounce` lets it wait anew, for the `delay` of this push. If the
+ * holder has begun, a new job takes the key, and waits for the end of all its attempts. The option does not go with
+ * `takes_key_from` or `lock`, nor `debounce` with `expires`. Children and the rows of an outbox cannot have it.
+ *
  * Jobs with the same priority and group start in the order in which they became ready. A job that expires fails with
  * the reason `expired`, even in a paused queue. An attempt that has begun may finish.
  *
@@ -345,9 +353,10 @@ function pogo_queue_watch(array $queues, float $wait): bool {}
  *     backoff?: float|list<float>|null, timeout?: ?float, expires?: ?float, unique_key?: ?string,
  *     unique_for?: ?float, idempotency_key?: ?string, tags?: ?list<string>, name?: ?string,
  *     group?: ?string, takes_key_from?: ?string, failure_notice?: ?bool, default_timeout?: ?float,
- *     lock?: ?array{name: string, owner: string, ttl?: ?float}} $options
+ *     lock?: ?array{name: string, owner: string, ttl?: ?float}, on_duplicate?: 'replace'|'debounce'|null} $options
  *
- * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key
+ * @return string JSON as of `pogo_queue_push`, with `"duplicate":true` and the earlier job's id when that has the key,
+ *     or with `"replaced":true` and its id when it has got this payload
  *
  * @throws ValueError for an option that is unknown or out of bounds; nothing is pushed
  */
@@ -393,6 +402,8 @@ function pogo_queue_touch(string $queue, string $deliveryId, int $seconds = 0): 
  * The order is: `ready`, the next first; `delayed`, the first due first; `reserved`, the oldest first; `failed` and
  * `completed`, the newest first. Each attempt keeps 1 KiB of reason and of output, and the last one 8 KiB.
  *
+ * The last `delayed` jobs may have no `due_at`. Their `waits_for` is `predecessor` or `name_pause`.
+ *
  * ```json
  * {"ok":true,"queue":"mail","state":"completed","cursor":"","code":1,"jobs":[{
  *   "id":"1763849472123-57","original_id":"1763849472123-57","queue":"mail","state":"completed",
@@ -435,22 +446,28 @@ function pogo_queue_delete(string $queue, string $jobId): int {}
 function pogo_queue_clear(string $queue): string {}
 
 /**
- * Hands out no more jobs of the queue, on any node. It replaces an earlier pause.
+ * Hands out no more jobs of the queue, or of one name in it, on any node. It replaces an earlier pause of the same.
  *
- * @param float $seconds up to ten years; 0: until it is resumed.
+ * The jobs of a paused name count as delayed, spend no attempt, and hold up only their own ordered groups. At most 64
+ * names of a queue are paused; one more gets code 0. Until all nodes are upgraded, a name gets `"held_back":true`.
  *
- * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
+ * @param float       $seconds up to ten years; 0: until it is resumed.
+ * @param string|null $name    the option `name` of the jobs, such as their class; null for the whole queue
  *
- * @throws ValueError for seconds out of bounds
+ * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":0|2|5|6,"message":"..."}`
+ *
+ * @throws ValueError for seconds out of bounds, or a name that is not 1 to 256 bytes of UTF-8
  */
-function pogo_queue_pause(string $queue, float $seconds = 0.0): string {}
+function pogo_queue_pause(string $queue, float $seconds = 0.0, ?string $name = null): string {}
 
 /**
- * Ends a pause, and a hold of the whole queue.
+ * Ends the pause of a name. Without one, it ends the pause and the hold of the whole queue, and names stay paused.
  *
  * @return string JSON: `{"ok":true,"count":1,"code":1}`, or `{"ok":false,"code":2|5|6,"message":"..."}`
+ *
+ * @throws ValueError for a name as `pogo_queue_pause` does
  */
-function pogo_queue_resume(string $queue): string {}
+function pogo_queue_resume(string $queue, ?string $name = null): string {}
 
 /**
  * Gives a task to a pool of PHP processes on this node, and returns at once.

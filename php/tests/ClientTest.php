@@ -275,6 +275,13 @@ final class ClientTest extends TestCase
         foreach ([3600.5, 1e-9, -1.0, NAN, 315360000.5] as $seconds) {
             array_push($calls, ['pause', "$queue-small", $seconds], ['pause', 'a b', $seconds]);
         }
+        foreach (['App\Mail', '', str_repeat('n', 257), "\xff"] as $name) {
+            array_push($calls, ['pause', $queue, 0.0, $name], ['status', $queue], ['resume', $queue, $name]);
+        }
+        foreach (['replace', 'replace', 'debounce', 'keep', true] as $how) {
+            $options = ['unique_key' => 'r', 'on_duplicate' => $how];
+            array_push($calls, ['push', $queue, 'a', $options], ['pushMany', $queue, ['a', 'b'], $options]);
+        }
         foreach (['acme', str_repeat('g', 129), 7] as $group) {
             $calls[] = ['push', $queue, 'a', ['group' => $group]];
             $calls[] = ['pushMany', $queue, ['a'], ['each' => [['group' => $group]]]];

@@ -224,6 +224,33 @@ final class OutboxCoreTest extends TestCase
         $this->assertSame(['within', 'outside', 'together'], $this->payloads());
     }
 
+    public function testAReplacingPushNeverBecomesARow(): void
+    {
+        $this->open();
+        $options = ['unique_key' => 'k', 'on_duplicate' => 'replace'];
+        $push = fn (string $payload): Answer => $this->outbox->push(new Push($this->queue, $payload, $options));
+        $within = function () use ($push): Answer {
+            $this->db->pdo->beginTransaction();
+            $answer = $push('within');
+            $this->commit();
+
+            return $answer;
+        };
+
+        $answers = [$push('first'), $push('last'), $within()];
+        self::$node->kill();
+        try {
+            array_push($answers, $within(), $push('away'));
+        } finally {
+            self::$node->start()->connect();
+        }
+
+        $this->assertSame([1, 1, 5, 5, 2], array_column($answers, 'code'));
+        $this->assertStringContainsString('on_duplicate is not for an outbox', $answers[2]->message);
+        $this->assertStringContainsString('on_duplicate is not for an outbox', $answers[3]->message);
+        $this->assertSame([0, ['last']], [$this->outbox->table->summary()->waiting, $this->payloads()]);
+    }
+
     public function testANodeThatIsSilentHoldsUpNoTransaction(): void
     {
         $this->open();

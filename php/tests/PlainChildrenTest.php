@@ -99,6 +99,7 @@ final class PlainChildrenTest extends RemoteCoreTestCase
             '[$good, child("\xff")]' => 'ValueError .*UTF-8',
             '[$good, child(nope: 1)]' => 'ValueError .*nope',
             '[$good, child(idempotency_key: "k")]' => 'ValueError .*idempotency_key',
+            '[$good, child(unique_key: "k", on_duplicate: "replace")]' => 'ValueError .*without .*on_duplicate',
             '[$good, child(unique_key: "k"), child(unique_key: "k")]' => 'StepException 7 .*"2".*unique key',
             '[$good, child(unique_key: "parent")]' => 'StepException 7 .*"1".*unique key',
             '[$good, child(group: "g")]' => 'StepException 7 .*"1".*ordered group',

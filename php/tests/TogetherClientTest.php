@@ -38,6 +38,16 @@ final class TogetherClientTest extends TestCase
         $this->assertSame([101], array_values(array_count_values($times)));
     }
 
+    public function testTheLastOfItsReplacingPushesStays(): void
+    {
+        $client = new Client();
+        $options = ['unique_key' => 'k', 'on_duplicate' => 'replace'];
+
+        $client->together(fn () => array_map(fn (int $n) => $client->push($this->queue, "$n", $options), [1, 2, 3]));
+
+        $this->assertSame(['3'], $this->payloads());
+    }
+
     public function testALongLoopIsSentOnTheWay(): void
     {
         $client = new Client();

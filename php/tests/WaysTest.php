@@ -97,6 +97,40 @@ final class WaysTest extends TestCase
     }
 
     #[DataProvider('queues')]
+    public function testPausesOfNames(Queues $queues): void
+    {
+        $status = fn (): array => json_decode($queues->status($this->queue), true)['queues'][0];
+        foreach (['0', 'App\Mail', 'other'] as $name) {
+            $queues->push($this->queue, $name, ['name' => $name]);
+        }
+
+        $this->accepted($queues->pause($this->queue, '0'));
+        $this->accepted($queues->pauseFor($this->queue, 3600.0, 'App\Mail'));
+        [$endless, $timed] = $status()['paused_names'];
+        $this->assertSame(['name' => '0', 'until' => null, 'jobs' => 1], $endless);
+        $this->assertGreaterThan(time() + 3000, strtotime($timed['until']));
+        $this->assertSame([false, ['other']], [$status()['paused'], $this->payloads()]);
+
+        $this->accepted($queues->resume($this->queue));
+        $this->accepted($queues->pause($this->queue));
+        $this->accepted($queues->resume($this->queue, '0'));
+        $this->assertSame([true, ['0', 'other']], [$status()['paused'], $this->payloads()]);
+    }
+
+    #[DataProvider('queues')]
+    public function testAPushReplacesTheWaitingJob(Queues $queues): void
+    {
+        $options = ['unique_key' => 'k', 'on_duplicate' => 'replace'];
+        $id = $this->accepted($queues->push($this->queue, 'a', $options))['id'];
+        $replaced = ['ok' => true, 'id' => $id, 'replaced' => true, 'code' => 1];
+
+        $this->assertSame($replaced, $this->accepted($queues->push($this->queue, 'b', $options)));
+        $each = $queues->pushEach([['queue' => $this->queue, 'payload' => 'c', 'options' => $options]]);
+        $this->assertSame([$replaced], $this->accepted($each)['results']);
+        $this->assertSame(['c'], $this->payloads());
+    }
+
+    #[DataProvider('queues')]
     public function testSignalsOutboxAndEvents(Queues $queues): void
     {
         $id = $this->accepted($queues->push($this->queue, 'a', ['unique_key' => 'k']))['id'];

@@ -74,7 +74,11 @@ final class CheckTest extends MoveTestCase
         $this->assertSays(1, ['pogod is "pogod" for jobs, and "redis,old,pogod" for', 'queue:restart'], '', $replaced);
 
         pogo_queue_pause('default');
-        $this->assertStringContainsString('paused, so their jobs wait: "default"', $this->move('old pogod')[1]);
+        pogo_queue_pause('default', name: 'Wild');
+        $this->assertStringMatchesFormat(
+            '%Apaused, so their jobs wait: "default"%Apaused in "default", so their jobs wait: "Wild"%A',
+            $this->move('old pogod')[1],
+        );
         $this->assertStringContainsString('"default" is paused', $this->move('pogod old --dry-run')[1]);
     }
 

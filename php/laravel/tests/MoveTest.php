@@ -8,6 +8,7 @@ use App\Journey;
 use App\Ledger;
 use App\Step;
 use App\Traveller;
+use Illuminate\Database\Events\QueryExecuted;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
@@ -139,6 +140,47 @@ final class MoveTest extends MoveTestCase
         $this->assertNull(Queue::connection('old')->pop());
     }
 
+    public function testJobsThatWaitWithoutATimeGoOutAndNoSuccessorOvertakes(): void
+    {
+        $this->serveBeside('sqlite');
+        $this->pushWithKey('retried', 'a');
+        pogo_queue_release('default', json_decode(pogo_queue_reserve(['default']))->id, 1000);
+        $this->pushWithKey('after the retry', 'a');
+        $this->pushWithKey('paused', 'b', 'Wild');
+        pogo_queue_release('default', json_decode(pogo_queue_reserve(['default']))->id);
+        $this->pushWithKey('after the paused', 'b');
+        pogo_queue_pause('default', name: 'Wild');
+        $this->pushWithKey('ready', 'c');
+
+        [$status, $said] = $this->move('pogod old');
+
+        $this->assertSame([0, 0], [$status, Queue::totalSize()], $said);
+        $this->assertStringContainsString('paused in "default": "Wild". The pauses stay behind', $said);
+        $rows = DB::connection('old')->table('jobs')->orderBy('available_at')->orderBy('id')->get()->all();
+        $names = $this->namesOf(array_map(get_object_vars(...), $rows));
+        $this->assertSame(['ready', 'paused', 'after the paused', 'retried', 'after the retry'], $names);
+        $this->assertLessThanOrEqual(time(), $rows[2]->available_at);
+    }
+
+    public function testAPayloadThatIsReplacedDuringTheMoveGoesOutToo(): void
+    {
+        $this->serveBeside('sqlite');
+        $this->pushWithKey('first', 'a');
+        $replace = fn () => $this->pushWithKey('last', 'a');
+        DB::listen(function (QueryExecuted $query) use (&$replace): void {
+            if ($replace && str_contains(json_encode($query->bindings), 'first')) {
+                [$now, $replace] = [$replace, null];
+                $now();
+            }
+        });
+
+        $this->moveHere('pogod old');
+
+        $rows = DB::connection('old')->table('jobs')->orderBy('id')->get()->all();
+        $this->assertSame(['first', 'last'], $this->namesOf(array_map(get_object_vars(...), $rows)));
+        $this->assertSame(0, Queue::totalSize());
+    }
+
     public function testAChunkThatIsOlderThanItsKeyNeedsForce(): void
     {
         $this->serveBeside('redis');
@@ -191,5 +233,11 @@ final class MoveTest extends MoveTestCase
     private function namesOf(array $jobs): array
     {
         return array_map(fn (array $job) => unserialize(json_decode($job['payload'])->data->command)->name, $jobs);
+    }
+
+    private function pushWithKey(string $traveller, string $key, string $name = 'Tame'): void
+    {
+        $payload = (fn () => $this->createPayload(new Traveller($traveller), 'default'))->call(Queue::connection());
+        pogo_queue_push_with('default', $payload, ['unique_key' => $key, 'on_duplicate' => 'replace', 'name' => $name]);
     }
 }

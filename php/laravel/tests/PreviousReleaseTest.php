@@ -63,6 +63,53 @@ final class PreviousReleaseTest extends TestCase
         $this->assertMatchesRegularExpression('/needs pogod 0.8 or later for this|the node is older/', $said);
     }
 
+    public function testItsNodeRefusesANameAndAReplacingPush(): void
+    {
+        $this->serveReleased();
+        $client = Workers::client();
+        $client->push('running', 'a');
+        $client->push('paused', 'a');
+        $client->pause('paused');
+
+        $calls = [
+            fn () => Queue::connection()->pause('running', 'Wild'),
+            fn () => Queue::connection()->pauseFor(60, 'running', 'Wild'),
+            fn () => Queue::connection()->resume('paused', 'Wild'),
+            fn () => $client->push('running', 'b', ['unique_key' => 'k', 'on_duplicate' => 'replace']),
+        ];
+        foreach ($calls as $call) {
+            $said = $this->thrownBy($call)->getMessage();
+            $this->assertMatchesRegularExpression('/node runs pogod 0.7 or earlier|the node is older/', $said);
+        }
+
+        $isPaused = fn (string $queue): bool => json_decode($client->status($queue))->queues[0]->paused;
+        $this->assertSame([false, true, 1], [$isPaused('running'), $isPaused('paused'), Queue::size('running')]);
+    }
+
+    #[Group(Workers::ON_NODE)]
+    public function testItsExtensionRefusesOnlyAName(): void
+    {
+        $this->serve(workers: 0);
+        $this->project->write('pause.php', <<<'PHP'
+            <?php
+            require 'vendor/autoload.php';
+            $client = new Pogod\Client();
+            foreach ([fn () => $client->pause('default', 0, 'A'), fn () => $client->resume('default', 'A')] as $f) {
+                try {
+                    $f();
+                } catch (RuntimeException $e) {
+                    echo $e->getMessage();
+                }
+            }
+            echo $client->status('default'), $client->pause('default'), $client->resume('default');
+            PHP);
+
+        $said = $this->server->run(PlainPhp::command() . " -d extension=$this->programs/pogo.so pause.php");
+
+        $this->assertSame(2, substr_count($said, 'needs that of 0.8 for the argument $name'));
+        $this->assertStringMatchesFormat('%s"paused":false%s{"ok":true%s{"ok":true%s', $said);
+    }
+
     #[Group(Workers::ON_NODE)]
     public function testItsExtensionPushesToThisNode(): void
     {

@@ -122,6 +122,25 @@ final class QueueTest extends TestCase
         $this->assertNotNull(Queue::pop());
     }
 
+    public function testPausedClassHoldsUpNoOtherAndSpendsNoAttempt(): void
+    {
+        Queue::push(new Step('wild'));
+        Queue::connection()->pause(name: Step::class);
+        Queue::push(new UniqueStep('other'));
+
+        $other = Queue::pop();
+        $other->delete();
+        $this->assertSame([UniqueStep::class, null], [$other->resolveName(), Queue::pop()]);
+        $this->assertSame([1, 1], [Queue::size(), Queue::connection()->delayedSize()]);
+
+        Queue::connection()->pauseFor(3600, name: Step::class);
+        $this->assertNotNull(Node::status('default')[0]['paused_names'][0]['until']);
+
+        Queue::connection()->resume(name: Step::class);
+        $wild = $this->project->await('it is handed out', fn () => Queue::pop());
+        $this->assertSame([Step::class, 1], [$wild->resolveName(), $wild->attempts()]);
+    }
+
     public function testLaravelPausesAQueueBeforeItsFirstJob(): void
     {
         method_exists(QueueManager::class, 'pauseFor') || $this->markTestSkipped('This Laravel pauses no queues.');

@@ -14,8 +14,9 @@ use ValueError;
  */
 final class Wording
 {
-    /** The frameworks send one with each push, and workers with each poll. A node tells no application its version. */
-    private const OF_OLD_NODE = '/unknown (?:option|member) "(default_timeout|failure_notice|release|renews)".*/';
+    /** What such a node refuses in a push, a poll or a pause. A node tells no application its version. */
+    private const OF_OLD_NODE = '/unknown (?:option|member) '
+        . '"(default_timeout|failure_notice|on_duplicate|release|renews|name(?=".* group \(optional\)$))".*/';
 
     /** Rewords a refusal whose cause is that the node is older than this package. */
     public static function withVersions(string $message): string

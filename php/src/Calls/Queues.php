@@ -53,11 +53,11 @@ interface Queues
 
     public function clear(string $queue): string;
 
-    public function pause(string $queue): string;
+    public function pause(string $queue, ?string $name = null): string;
 
-    public function pauseFor(string $queue, float $seconds): string;
+    public function pauseFor(string $queue, float $seconds, ?string $name = null): string;
 
-    public function resume(string $queue): string;
+    public function resume(string $queue, ?string $name = null): string;
 
     /**
      * @param string[]             $channels

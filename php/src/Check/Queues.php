@@ -24,6 +24,9 @@ final class Queues
     /** @var list<string> */
     private readonly array $paused;
 
+    /** @var list<Finding> */
+    private readonly array $pausedNames;
+
     /** @var list<string> those with running jobs */
     private readonly array $busy;
 
@@ -40,6 +43,7 @@ final class Queues
         // @mago-expect analysis:invalid-property-assignment-value(2) the node names each queue
         $this->paused = array_column(array_filter($all, static fn (array $queue): bool => $queue['paused']), 'queue');
         $this->busy = array_column($busy, 'queue');
+        $this->pausedNames = array_values(array_filter(array_map(self::pausedNamesOf(...), $all)));
     }
 
     /** Only one of the application's own will do: the worker of another might be no PHP at all. */
@@ -74,7 +78,17 @@ final class Queues
             $findings[] = Finding::note("These queues are paused, so their jobs wait: $paused.");
         }
 
-        return $findings;
+        return [...$findings, ...$this->pausedNames];
+    }
+
+    /** @param array<string, mixed> $figures those of very many queues lack the names */
+    private static function pausedNamesOf(array $figures): ?Finding
+    {
+        $names = Finding::quoted(array_column($figures['paused_names'] ?? [], 'name'));
+
+        return $names === ''
+            ? null
+            : Finding::note("These names are paused in \"{$figures['queue']}\", so their jobs wait: $names.");
     }
 
     /** @return list<string> */

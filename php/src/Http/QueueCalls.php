@@ -54,7 +54,7 @@ final class QueueCalls implements Queues
             $json = self::encoder($options, [$payload], fn (array $encoded): array => ['payload' => $encoded[0]]);
             $pushed = $this->sendPush(self::path($queue, 'jobs'), 'id', [$payload], $json, $options);
 
-            return self::only($pushed, 'id', 'duplicate');
+            return self::only($pushed, 'id', 'duplicate', 'replaced');
         });
     }
 
@@ -224,27 +224,25 @@ final class QueueCalls implements Queues
         return $this->empty($queue, 'jobs');
     }
 
-    public function pause(string $queue): string
+    public function pause(string $queue, ?string $name = null): string
     {
-        return $this->switch($queue, 'pause');
+        return $this->switch($queue, 'pause', $name);
     }
 
-    public function pauseFor(string $queue, float $seconds): string
+    public function pauseFor(string $queue, float $seconds, ?string $name = null): string
     {
         if (!($seconds > 0 && $seconds <= Limits::MOST_SECONDS)) {
             $rule = 'must be between 0 and ' . Limits::MOST_SECONDS . ' seconds (ten years)';
 
             throw new ValueError("pogo_queue_pause(): Argument #2 (\$seconds) $rule");
         }
-        $body = json_encode(['for' => max(round($seconds, 3), 0.001)], self::JSON);
 
-        // @mago-expect analysis:possibly-false-argument self::JSON throws in place of false
-        return $this->switch($queue, 'pause', $body);
+        return $this->switch($queue, 'pause', $name, ['for' => max(round($seconds, 3), 0.001)]);
     }
 
-    public function resume(string $queue): string
+    public function resume(string $queue, ?string $name = null): string
     {
-        return $this->switch($queue, 'resume');
+        return $this->switch($queue, 'resume', $name);
     }
 
     public function publish(string $app, array $channels, string $event, string $data, array $options): int
@@ -278,10 +276,16 @@ final class QueueCalls implements Queues
         });
     }
 
-    /** @param 'pause'|'resume' $action */
-    private function switch(string $queue, string $action, string $body = ''): string
+    /**
+     * @param 'pause'|'resume'     $action
+     * @param array<string, float> $members of the body, beside the name
+     */
+    private function switch(string $queue, string $action, ?string $name, array $members = []): string
     {
-        return $this->answer(function () use ($queue, $action, $body): array {
+        $members += $name === null ? [] : ['name' => $name];
+
+        return $this->answer(function () use ($queue, $action, $members): array {
+            $body = $members === [] ? '' : self::document($members);
             $this->api->request('POST', self::path($queue, $action), 'paused', $body);
 
             return ['count' => 1];

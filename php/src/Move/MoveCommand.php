@@ -137,8 +137,17 @@ abstract class MoveCommand extends Command
     {
         foreach ($plan->routes() as $route) {
             $name = $route->pogod->name;
-            if (($chosen === [] || in_array($name, $chosen, true)) && $route->pogod->pause->isOfOperator()) {
+            if ($chosen !== [] && !in_array($name, $chosen, true)) {
+                continue;
+            }
+
+            if ($route->pogod->pause->isOfOperator()) {
                 $text = "The queue \"$name\" is paused. The pause does not move with its jobs, so they will run.";
+                Finding::note($text)->print($this->remarks, Topic::Workers);
+            }
+            $names = Finding::quoted(array_column($route->pogod->figures()['paused_names'] ?? [], 'name'));
+            if ($names !== '') {
+                $text = "These names are paused in \"$name\": $names. The pauses stay behind, so their jobs will run.";
                 Finding::note($text)->print($this->remarks, Topic::Workers);
             }
         }

@@ -22,6 +22,8 @@ final class NodeQueue
     /** How long a call is repeated, as during the election of a leader. */
     private const PATIENCE = 20;
 
+    private const HASH = 'xxh128';
+
     public readonly QueuePause $pause;
 
     public function __construct(
@@ -96,12 +98,35 @@ final class NodeQueue
     /** Whether a job of any queue has a parent. */
     public function isChild(string $queue, string $id): bool
     {
-        $job = $this->node->job($queue, $id);
-        if ($job->lacksJob()) {
-            return false;
-        }
+        return isset($this->read($queue, $id)['parent']);
+    }
 
-        return isset($job->expect("read job $id of $queue", RuntimeException::class)['parent']);
+    /** @return array<string, mixed>|null a job that waits or runs */
+    public function unfinished(string $id): ?array
+    {
+        $job = $this->read($this->name, $id);
+
+        return $job !== null && $job['id'] === $id && !in_array($job['state'], ['failed', 'completed'], true)
+            ? $job
+            : null;
+    }
+
+    /**
+     * @param array<string, mixed> $listed
+     *
+     * @return string|null a hash of its payload, if a push may replace that
+     */
+    public static function versionOf(array $listed): ?string
+    {
+        return isset($listed['unique_key']) && empty($listed['history']) ? hash(self::HASH, $listed['payload']) : null;
+    }
+
+    /** Whether a push has given a job another payload than that of versionOf(). */
+    public function wasReplaced(string $id, string $version): bool
+    {
+        $job = $this->unfinished($id);
+
+        return $job !== null && hash(self::HASH, $job['payload']) !== $version;
     }
 
     /** Deletes a job of any queue, unless it is gone. False: it has run meanwhile. */
@@ -119,5 +144,13 @@ final class NodeQueue
         }
 
         throw new RuntimeException("pogod could not delete job $id of $queue.");
+    }
+
+    /** @return array<string, mixed>|null for a job that was retried, the new one */
+    private function read(string $queue, string $id): ?array
+    {
+        $job = $this->node->job($queue, $id);
+
+        return $job->lacksJob() ? null : $job->expect("read job $id of $queue", RuntimeException::class);
     }
 }

@@ -17,6 +17,9 @@ use RuntimeException;
  */
 final class Out implements Direction
 {
+    /** @var array<array-key, float> by unique key: the time after the next try of its holder, for a successor */
+    private array $earliest = [];
+
     /** @param bool $isForced whether to end the pause of a move to another place, whose jobs may then run twice */
     public function __construct(
         private readonly Route $route,
@@ -97,7 +100,7 @@ final class Out implements Direction
     private function hasJobsThatMove(): bool
     {
         foreach ($this->route->pogod->pages() as $page) {
-            if ($this->export($page) !== []) {
+            if ($this->export(array_filter($page, $this->isInTurn(...))) !== []) {
                 return true;
             }
         }
@@ -108,6 +111,7 @@ final class Out implements Direction
     /** @param list<array<string, mixed>> $page */
     private function send(array $page): void
     {
+        $page = array_filter($page, $this->isInTurn(...));
         $jobs = $this->export($page);
         if ($jobs === []) {
             return;
@@ -115,7 +119,8 @@ final class Out implements Direction
 
         $gone = [];
         foreach ($jobs as $index => $job) {
-            array_push($gone, [$this->route->pogod->name, $job->id], ...$this->route->payloads->twinsOf($page[$index]));
+            $own = [$this->route->pogod->name, $job->id, NodeQueue::versionOf($page[$index])];
+            array_push($gone, $own, ...$this->route->payloads->twinsOf($page[$index]));
         }
         $receipt = json_encode(['jobs' => count($jobs), 'delete' => $gone], JSON_THROW_ON_ERROR);
         $this->route->store->write($this->route->other, array_values($jobs), $receipt, $this->checkAlone(...));
@@ -132,8 +137,11 @@ final class Out implements Direction
     private function deleteInPogod(string $receipt): void
     {
         ['jobs' => $count, 'delete' => $gone] = json_decode($receipt, true, flags: JSON_THROW_ON_ERROR);
-        foreach ($gone as [$queue, $id]) {
-            $this->tally->doubled += (int) !$this->route->pogod->delete($queue, $id);
+        foreach ($gone as $job) {
+            [$queue, $id, $version] = $job + [2 => null];
+            if ($version === null || !$this->route->pogod->wasReplaced($id, $version)) { // a new payload is yet to move
+                $this->tally->doubled += (int) !$this->route->pogod->delete($queue, $id);
+            }
         }
 
         $this->route->store->forgetReceipt($this->route->other);
@@ -141,7 +149,7 @@ final class Out implements Direction
     }
 
     /**
-     * @param list<array<string, mixed>> $page
+     * @param array<int, array<string, mixed>> $page
      *
      * @return array<int, MovedJob> by their places in the page, without those that stay, which it notes
      */
@@ -156,14 +164,58 @@ final class Out implements Direction
                 if ($this->isChild($listed)) {
                     throw new Unfit('it is a child, whose parent needs it in pogod');
                 }
-                $dueAt = $listed['state'] === 'delayed' ? (new DateTimeImmutable($listed['due_at']))->format('U.u') : 0;
-                $jobs[$index] = new MovedJob($listed['id'], $this->route->payloads->export($listed), (float) $dueAt);
+                $payload = $this->route->payloads->export($listed);
+                $jobs[$index] = new MovedJob($listed['id'], $payload, $this->schedule($listed));
             } catch (Unfit $e) {
-                $this->tally->stays($e->getMessage(), trim("{$listed['name']} {$listed['id']}"));
+                $this->stays($listed, $e->getMessage());
             }
         }
 
         return $jobs;
+    }
+
+    /**
+     * A successor has the newer payload, and must run later. So it stays until its predecessor has gone.
+     *
+     * @param array<string, mixed> $listed
+     */
+    private function isInTurn(array $listed): bool
+    {
+        $waits = isset($listed['predecessor']) && $this->route->pogod->unfinished($listed['predecessor']) !== null;
+        if ($waits) {
+            $this->stays($listed, 'it waits for the end of a job that stays');
+        }
+
+        return !$waits;
+    }
+
+    /**
+     * Says when a job is due in the other queue. One that waits for a paused name or a predecessor has no time of its
+     * own, and goes as a ready one. But no job overtakes the retry of one that has had its unique key.
+     *
+     * @param array<string, mixed> $listed
+     */
+    private function schedule(array $listed): float
+    {
+        $time = $listed['state'] === 'delayed' ? $listed['due_at'] : null;
+        $dueAt = $time === null ? 0.0 : (float) (new DateTimeImmutable($time))->format('U.u');
+        $key = $listed['unique_key'] ?? null;
+        if ($key === null) {
+            return $dueAt;
+        }
+        if ($time === null || empty($listed['history'])) {
+            return max($dueAt, $this->earliest[$key] ?? 0.0);
+        }
+
+        $this->earliest[$key] = $dueAt + 1; // the other queues count in seconds
+
+        return $dueAt;
+    }
+
+    /** @param array<string, mixed> $listed */
+    private function stays(array $listed, string $why): void
+    {
+        $this->tally->stays($why, trim("{$listed['name']} {$listed['id']}"));
     }
 
     /** @param array<string, mixed> $listed it may stand for a failed child, which its parent would push again */

@@ -4,6 +4,7 @@ declare(strict_types=1);
 
 namespace Pogod\Native;
 
+use ReflectionFunction;
 use RuntimeException;
 
 /**
@@ -28,10 +29,14 @@ final class Extension
     /** @throws RuntimeException for a function that the previous release's pogo.so lacks */
     public static function need(string $function): void
     {
-        function_exists($function) || throw new RuntimeException(
-            "This PHP has the pogo.so of pogod 0.7, but the package pogod/pogod needs that of 0.8 for $function(). "
-                . 'Upgrade pogod, and restart the node and php-fpm.',
-        );
+        function_exists($function) || throw self::tooOldFor("$function()");
+    }
+
+    /** @throws RuntimeException for an argument that it lacks */
+    public static function needArgument(string $function, string $argument): void
+    {
+        $known = array_column((new ReflectionFunction($function))->getParameters(), 'name');
+        in_array($argument, $known, true) || throw self::tooOldFor("the argument \$$argument of $function()");
     }
 
     /** @throws RuntimeException for an old pogo.so. All say that they are 0.1.0, so only their functions tell. */
@@ -43,6 +48,14 @@ final class Extension
 
         return function_exists('pogo_worker_follow') ?: throw new RuntimeException(
             'This PHP has the pogo.so of pogod 0.6 or earlier, but the package pogod/pogod needs that of 0.7 or later. '
+                . 'Upgrade pogod, and restart the node and php-fpm.',
+        );
+    }
+
+    private static function tooOldFor(string $what): RuntimeException
+    {
+        return new RuntimeException(
+            "This PHP has the pogo.so of pogod 0.7, but the package pogod/pogod needs that of 0.8 for $what. "
                 . 'Upgrade pogod, and restart the node and php-fpm.',
         );
     }

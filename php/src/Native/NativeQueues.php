@@ -88,19 +88,29 @@ final class NativeQueues implements Queues
         return pogo_queue_clear($queue);
     }
 
-    public function pause(string $queue): string
+    public function pause(string $queue, ?string $name = null): string
     {
-        return pogo_queue_pause($queue);
+        return $this->pauseFor($queue, 0.0, $name);
     }
 
-    public function pauseFor(string $queue, float $seconds): string
+    public function pauseFor(string $queue, float $seconds, ?string $name = null): string
     {
-        return pogo_queue_pause($queue, $seconds);
+        if ($name === null) {
+            return pogo_queue_pause($queue, $seconds);
+        }
+        Extension::needArgument('pogo_queue_pause', 'name');
+
+        return pogo_queue_pause($queue, $seconds, $name);
     }
 
-    public function resume(string $queue): string
+    public function resume(string $queue, ?string $name = null): string
     {
-        return pogo_queue_resume($queue);
+        if ($name === null) {
+            return pogo_queue_resume($queue);
+        }
+        Extension::needArgument('pogo_queue_resume', 'name');
+
+        return pogo_queue_resume($queue, $name);
     }
 
     public function publish(string $app, array $channels, string $event, string $data, array $options): int

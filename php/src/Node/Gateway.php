@@ -185,19 +185,19 @@ final class Gateway
         return Answer::decode($this->queues()->clear($queue));
     }
 
-    public function pause(string $queue): Answer
+    public function pause(string $queue, ?string $name = null): Answer
     {
-        return Answer::decode($this->queues()->pause($queue));
+        return Answer::decode($this->queues()->pause($queue, $name));
     }
 
-    public function pauseFor(string $queue, float $seconds): Answer
+    public function pauseFor(string $queue, float $seconds, ?string $name = null): Answer
     {
-        return Answer::decode($this->queues()->pauseFor($queue, $seconds));
+        return Answer::decode($this->queues()->pauseFor($queue, $seconds, $name));
     }
 
-    public function resume(string $queue): Answer
+    public function resume(string $queue, ?string $name = null): Answer
     {
-        return Answer::decode($this->queues()->resume($queue));
+        return Answer::decode($this->queues()->resume($queue, $name));
     }
 
     /**

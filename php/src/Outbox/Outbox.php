@@ -10,6 +10,7 @@ use LogicException;
 use Pogod\Answers\Answer;
 use Pogod\Client;
 use Pogod\Pushes\Dropped;
+use Pogod\Pushes\NodeSender;
 use Pogod\Pushes\Push;
 use Pogod\Scopes\Scopes;
 use Throwable;
@@ -30,6 +31,9 @@ final class Outbox
     private readonly ThrottledErrorLog $complaints;
     private readonly DirectSender $direct;
 
+    /** For the pushes that must never become rows. */
+    private readonly NodeSender $withoutRow;
+
     /** Of the rows that were written since the last transaction ended. */
     private ?RowKeys $keys = null;
 
@@ -42,6 +46,7 @@ final class Outbox
         $this->complaints = new ThrottledErrorLog($log);
         $this->node = new OutboxCalls((new CircuitBreaker($client->outbox(...)))->call(...), $database);
         $this->direct = new DirectSender($database, $this->node, $this->complaints);
+        $this->withoutRow = new NodeSender($client->node());
         $this->sweeper = new Sweeper($database, new OutboxCalls($client->outbox(...), $database), $this->complaints);
         $this->warnings = new Warnings($database, $this->node, $client->node());
     }
@@ -77,7 +82,7 @@ final class Outbox
 
     /**
      * Makes a push a row of the open transaction, gives it to another scope, or makes it at once. The answer has no id
-     * unless the job exists.
+     * unless the job exists. One with on_duplicate is refused where it would become a row.
      *
      * @throws Throwable as write() does
      */
@@ -85,6 +90,9 @@ final class Outbox
     {
         if ($this->database->inTransaction()) {
             return $this->write([$push]);
+        }
+        if ($push->replaces()) {
+            return $push->explain(Answer::to(fn (): Answer => $this->withoutRow->push($push)));
         }
 
         return Scopes::holder()?->hold($this->direct, $push)

@@ -54,6 +54,11 @@ final class Table
         if (strlen($push->payload) > Limits::MOST_PAYLOAD_BYTES) {
             return new Answer(Code::TOO_LARGE, 'the payload is over 15 MiB');
         }
+        if ($push->replaces()) {
+            return Answer::invalid(
+                'on_duplicate is not for an outbox: a row that is pushed late would replace a newer payload',
+            );
+        }
 
         try {
             $json = self::encode($push);

@@ -20,7 +20,7 @@ final class Dropped
     /** @param string $holder the id of the job that has the key; "" if that is not known */
     public static function asDuplicate(Push $push, string $holder = ''): void
     {
-        if (!isset($push->options['unique_key'])) {
+        if (!isset($push->options['unique_key']) || $push->replaces()) {
             return; // it was repeated with its idempotency key, and nothing is lost
         }
 

@@ -74,6 +74,12 @@ final class Push
         return $this->with(Succession::complete($this->queue, $this->options));
     }
 
+    /** Whether it would give its payload to a job that has its unique key. */
+    public function replaces(): bool
+    {
+        return isset($this->options['on_duplicate']);
+    }
+
     /** The final answer. If the push could not take its lock, another may be made in its place. */
     public function resolve(Answer $answer, Sender $sender): Answer
     {

@@ -8,6 +8,8 @@ namespace Pogod\Pushes;
  * A running job whose unique key a push may take over. Otherwise its successor would be dropped as a duplicate of a job
  * that is about to end. The node does the same by itself for the pushes that it keeps with a step.
  *
+ * A push with on_duplicate needs no help: the node lets it wait for the end of that job.
+ *
  * @internal
  */
 final class Succession
@@ -33,7 +35,9 @@ final class Succession
         // @mago-expect analysis:possibly-null-property-access(3) the test with ?-> has ruled out null
         $isSuccessor = $from?->key !== null && $from->queue === $queue && $from->key === ($options['unique_key'] ?? '');
 
-        return $isSuccessor ? $options + ['takes_key_from' => $from->job] : $options;
+        return $isSuccessor && !isset($options['on_duplicate'])
+            ? $options + ['takes_key_from' => $from->job]
+            : $options;
     }
 
     /** Calls $work, which may push a successor, and returns its result. */

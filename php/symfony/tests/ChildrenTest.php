@@ -78,6 +78,7 @@ final class ChildrenTest extends TestCase
             '$with($task, new Stamp\BusNameStamp("bare.bus"))' => 'would handle it at once',
             '$with($task, new Stamp\BusNameStamp("unknown"))' => 'does not exist',
             '$with($task, new \Pogod\Symfony\Stamp\UniqueKeyStamp("parent"))' => 'unique key',
+            '$with($task, new \Pogod\Symfony\Stamp\UniqueKeyStamp("k", "replace"))' => 'with onDuplicate',
         ] + (Project::hasSymfony7() ? [
             '$with($task, new Stamp\DeduplicateStamp("lock"))' => 'has a DeduplicateStamp',
             'new class ("") extends Code implements Message\DefaultStampsProviderInterface {

@@ -53,6 +53,18 @@ final class MoveTest extends TestCase
             PHP));
     }
 
+    public function testTheMessagesOfAPausedClassGoOutAsReadyOnes(): void
+    {
+        $this->serveBeside('sqlite', workers: 0);
+        pogo_queue_pause('default', name: 'App\Traveller');
+        $this->evaluate('array_map(fn ($name) => $send("async", new App\Traveller($name)), ["a", "b"]);');
+
+        $this->assertStringContainsString('"App\Traveller". The pauses stay behind', $this->move('async old'));
+        $this->assertSame([], $this->jobs('delayed'));
+        $taken = $this->evaluate('return [$take("old")->getMessage()->name, $take("old")->getMessage()->name];');
+        $this->assertSame(['a', 'b'], $taken);
+    }
+
     public function testFailedMessagesGoOutAndIn(): void
     {
         $this->serveBeside('sqlite', workers: 1);

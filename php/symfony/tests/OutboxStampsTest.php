@@ -27,6 +27,20 @@ final class OutboxStampsTest extends OutboxTestCase
             PHP));
     }
 
+    public function testAMessageReplacesOnlyOutsideATransaction(): void
+    {
+        $error = $this->evaluate(<<<'PHP'
+            $shop->migrate();
+            $send = fn (string $name) => $shop->send($name, new UniqueKeyStamp('replaced', 'replace'));
+            array_map($send, ['first', 'last']);
+
+            return $db->transactional(fn () => $shop->error(fn () => $send('within')));
+            PHP);
+
+        $this->assertStringContainsString('on_duplicate is not for an outbox', $error[1]);
+        $this->assertSame(['last'], $this->pushed());
+    }
+
     #[TestWith(['pogod://'])]
     #[TestWith(['sqlite:var/locks.db'])]
     public function testTheLockOfADeduplicateStampEndsWithItsRow(string $store): void

@@ -186,25 +186,35 @@ final class PogodQueue extends Queue implements QueueContract, ClearableQueue
         return $this->size($queue) === 0 ? 0 : Node::expect("clear [$name]", Node::gateway()->clear($name))['count'];
     }
 
-    /** Stops the queue's deliveries on all nodes. It still takes pushes. */
-    public function pause($queue = null): void
+    /**
+     * Stops the queue's deliveries on all nodes. It still takes pushes.
+     *
+     * @param string|null $name only the jobs with this name, which is their class or their displayName()
+     */
+    public function pause($queue = null, ?string $name = null): void
     {
-        Node::expect("pause [{$this->getQueue($queue)}]", Node::gateway()->pause($this->getQueue($queue)));
+        Node::expect("pause [{$this->getQueue($queue)}]", Node::gateway()->pause($this->getQueue($queue), $name));
     }
 
-    /** Pauses the queue for a time, in place of any pause before. It returns true, or throws. */
-    public function pauseFor(DateTimeInterface|DateInterval|int|float $time, string|UnitEnum|null $queue = null): bool
-    {
-        $name = $this->getQueue($queue);
+    /** Pauses the queue or a name for a time, in place of its pause before. It returns true, or throws. */
+    public function pauseFor(
+        DateTimeInterface|DateInterval|int|float $time,
+        string|UnitEnum|null $queue = null,
+        ?string $name = null,
+    ): bool {
+        $queue = $this->getQueue($queue);
         $seconds = Postponement::secondsOfPause($time);
 
-        return Node::expect("pause [$name]", Node::gateway()->pauseFor($name, $seconds))['ok'];
+        return Node::expect("pause [$queue]", Node::gateway()->pauseFor($queue, $seconds, $name))['ok'];
     }
 
-    /** Ends the queue's pause in pogod. Only queue:resume also ends the one that queue:pause keeps in the cache. */
-    public function resume($queue = null): void
+    /**
+     * Ends the queue's pause in pogod, or that of a name. Only queue:resume also ends the one that queue:pause keeps in
+     * the cache.
+     */
+    public function resume($queue = null, ?string $name = null): void
     {
-        Node::expect("resume [{$this->getQueue($queue)}]", Node::gateway()->resume($this->getQueue($queue)));
+        Node::expect("resume [{$this->getQueue($queue)}]", Node::gateway()->resume($this->getQueue($queue), $name));
     }
 
     public function getQueue($queue): string

@@ -8,6 +8,7 @@ use LogicException;
 use Pogod\Children\Dispatcher;
 use Pogod\Scopes\StepScope;
 use Pogod\Symfony\Reports\HandlerReport;
+use Pogod\Symfony\Stamp\UniqueKeyStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\HandlerFailedException;
 use Symfony\Component\Messenger\Message\DefaultStampsProviderInterface;
@@ -39,6 +40,9 @@ final class MessageDispatcher implements Dispatcher
         $envelope = $this->wrap($child);
         if ($envelope->last(DeduplicateStamp::class)) {
             return 'has a DeduplicateStamp, whose lock could drop it: use a UniqueKeyStamp';
+        }
+        if ($envelope->last(UniqueKeyStamp::class)?->onDuplicate !== null) {
+            return 'has a UniqueKeyStamp with onDuplicate, but its parent needs the result of this very message';
         }
         if ($envelope->last(ReceivedStamp::class)) {
             return 'was received from a transport: put its message into a new Envelope';

@@ -26,7 +26,9 @@ use Pogod\Symfony\Stamp\PriorityStamp;
 use Pogod\Symfony\Stamp\UniqueKeyStamp;
 use Symfony\Component\Messenger\Envelope;
 use Symfony\Component\Messenger\Exception\TransportException;
+use Symfony\Component\Messenger\Stamp\ConsumedByWorkerStamp;
 use Symfony\Component\Messenger\Stamp\DelayStamp;
+use Symfony\Component\Messenger\Stamp\RedeliveryStamp;
 use Symfony\Component\Messenger\Stamp\SentToFailureTransportStamp;
 use Symfony\Component\Messenger\Stamp\TransportMessageIdStamp;
 use Throwable;
@@ -221,6 +223,7 @@ final class Queue
     private function pushOf(Envelope $envelope, Payload $payload, ?Closure $then = null): Push
     {
         $class = get_debug_type($envelope->getMessage());
+        $unique = $this->keyOf($envelope, $payload);
         $options = [
             'name' => strlen($class) <= self::NAME_BYTES ? $class : null,
             'delay' => self::delayOf($envelope) ?: null,
@@ -229,7 +232,8 @@ final class Queue
             'tags' => Tags::of($envelope, $payload) ?: null,
             'timeout' => $this->dsn->timeout,
             'default_timeout' => Dsn::DEFAULT_TIMEOUT,
-            'unique_key' => $this->keyOf($envelope, $payload),
+            'unique_key' => $unique?->key,
+            'on_duplicate' => $unique?->onDuplicate,
             // Messenger decides when a message has failed.
             'max_attempts' => 0,
             'max_crashes' => 0,
@@ -243,15 +247,15 @@ final class Queue
         return new Push($this->name, $payload->text(), $given, $then);
     }
 
-    private function keyOf(Envelope $envelope, Payload $payload): ?string
+    private function keyOf(Envelope $envelope, Payload $payload): ?UniqueKeyStamp
     {
         // One copy, even if a worker dies before it has failed the job.
         $from = $envelope->last(JobStamp::class);
         if ($payload->record) {
-            return "failed:{$payload->record[1]}";
+            return new UniqueKeyStamp("failed:{$payload->record[1]}");
         }
         if ($from && array_slice($payload->resumes ?? [], 0, 2) === [$from->queue, $from->job]) {
-            return "failed:$from->job";
+            return new UniqueKeyStamp("failed:$from->job");
         }
 
         // The job that it came from has the key until it ends, and several failed messages may have had one key.
@@ -262,6 +266,11 @@ final class Queue
             return null;
         }
 
-        return $envelope->last(UniqueKeyStamp::class)?->key;
+        // One that was delivered before may be older or newer than the holder of its key. So both must run.
+        $stamp = $envelope->last(UniqueKeyStamp::class);
+        $wasDelivered = $from || $envelope->last(ConsumedByWorkerStamp::class)
+            || $envelope->last(RedeliveryStamp::class);
+
+        return $stamp?->onDuplicate !== null && $wasDelivered ? null : $stamp;
     }
 }
