@@ -102,7 +102,7 @@ func testStatusShape(t *testing.T, s *site) {
 			"duplicates", "idempotency_keys",
 			"postponed", "waits_for", "groups", "limits", "configured_limits", "override_until", "paused_until",
 			"held_until", "waiting_since", "backlog", "keeps_completed", "completed_since",
-			"visibility_timeout",
+			"visibility_timeout", "replaced", "paused_names",
 		}
 		if len(doc.Queues) != 1 || len(doc.Queues[0]) != len(want) {
 			t.Fatalf("%d keys are wanted: %s", len(want), text)

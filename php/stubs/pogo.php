@@ -153,7 +153,7 @@ function pogo_queue_fail(string $queue, string $deliveryId, string $reason = '')
  * | `ready` | the node is ready, and the queue is declared |
  * | `paused` | it accepts pushes but delivers nothing |
  * | `paused_until`, `held_until` | when a pause for a time ends, and a hold of the queue; or null |
- * | `paused_names` | for each paused name: `name`, `until` or null, and the `jobs` that wait only for it, as `delayed` |
+ * | `paused_names` | each with `name`, `until` or null, and how many of the delayed `jobs` wait only for it |
  * | `limits` | those in force: `concurrency`, `rate`, `group_concurrency`, `group_rate`; 0 or `""` is none |
  * | `configured_limits`, `override_until` | those of the configuration; when they apply again, or null |
  * | `waits_for` | why none of its ready jobs may start, or `""` |

@@ -103,6 +103,24 @@ final class ClientTest extends TestCase
         $this->assertSame(Calls::make(new Client(), $calls), $remote);
     }
 
+    public function testAtTheLevelBeforeANameAndAReplacingPushAreHeldBack(): void
+    {
+        $this->server->kill();
+        $dir = new Directory();
+        $dir->write('pogod.toml', self::CONFIG);
+        (new Server($dir))->start('POGOD_FEATURE_LEVEL=6 pogod serve')->connect();
+
+        $calls = [
+            ['pause', 'default', 0.0, 'Wild'], ['pause', 'default', 60.0, 'Wild'], ['resume', 'default', 'Wild'],
+            ['push', 'default', 'a', ['unique_key' => 'k', 'on_duplicate' => 'replace']],
+        ];
+        foreach ([Calls::make(new Client(), $calls), PlainPhp::call($calls)] as $answers) {
+            $this->assertSame([true, true, true, true], array_column($answers, 'held_back'));
+        }
+        $status = json_decode(pogo_queue_status('default'))->queues[0];
+        $this->assertSame([false, 0], [$status->paused, $status->enqueued]);
+    }
+
     public function testSameAnswersWithoutNode(): void
     {
         $this->server->kill();

@@ -124,6 +124,22 @@ final class PlainChildrenTest extends RemoteCoreTestCase
         $this->assertSame([[], []], [$this->jobs('idle'), $this->jobs('small')]);
     }
 
+    #[DataProvider('workers')]
+    public function testTheReplacingPushesOfAStepGiveOneSuccessor(bool $isRemote): void
+    {
+        $this->work($isRemote);
+
+        $this->assertSame(['holder', 'holder', 'last'], $this->job(<<<'PHP'
+            $job->step('push', function (): void {
+                $options = ['unique_key' => 'k', 'on_duplicate' => 'replace'];
+                (new Client())->push('default', 'note("first");', $options);
+                (new Client())->push('default', 'note("last");', $options);
+            });
+            note('holder');
+            turn('holder') > 1 || throw new Exception('once more');
+            PHP, ['unique_key' => 'k', 'max_attempts' => 2]));
+    }
+
     public function testARetryWithAListThatHasChanged(): void
     {
         $this->work(isRemote: false);

@@ -10,6 +10,7 @@ use JsonSerializable;
 use PHPUnit\Framework\Attributes\TestWith;
 use PHPUnit\Framework\TestCase;
 use Pogod\Client;
+use Pogod\Pushes\Succession;
 use Pogod\PushesFailed;
 use Pogod\Tests\Outbox\SharedNode;
 use Pogod\Tests\Support\PlainPhp;
@@ -42,8 +43,10 @@ final class TogetherClientTest extends TestCase
     {
         $client = new Client();
         $options = ['unique_key' => 'k', 'on_duplicate' => 'replace'];
+        $pushAll = fn () => array_map(fn (int $n) => $client->push($this->queue, "$n", $options), [1, 2, 3]);
 
-        $client->together(fn () => array_map(fn (int $n) => $client->push($this->queue, "$n", $options), [1, 2, 3]));
+        // There, another push with the key would get takes_key_from.
+        (new Succession($this->queue, '1-1', 'k'))->during(fn () => $client->together($pushAll));
 
         $this->assertSame(['3'], $this->payloads());
     }

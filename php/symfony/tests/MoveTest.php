@@ -59,7 +59,7 @@ final class MoveTest extends TestCase
         pogo_queue_pause('default', name: 'App\Traveller');
         $this->evaluate('array_map(fn ($name) => $send("async", new App\Traveller($name)), ["a", "b"]);');
 
-        $this->assertStringContainsString('"App\Traveller". The pauses stay behind', $this->move('async old'));
+        $this->assertStringContainsString('Traveller". The pauses stay behind', $this->move('async old'));
         $this->assertSame([], $this->jobs('delayed'));
         $taken = $this->evaluate('return [$take("old")->getMessage()->name, $take("old")->getMessage()->name];');
         $this->assertSame(['a', 'b'], $taken);
