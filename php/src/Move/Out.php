@@ -17,9 +17,6 @@ use RuntimeException;
  */
 final class Out implements Direction
 {
-    /** @var array<array-key, float> by unique key: the time after the next try of its holder, for a successor */
-    private array $earliest = [];
-
     /** @param bool $isForced whether to end the pause of a move to another place, whose jobs may then run twice */
     public function __construct(
         private readonly Route $route,
@@ -204,10 +201,10 @@ final class Out implements Direction
             return $dueAt;
         }
         if ($time === null || empty($listed['history'])) {
-            return max($dueAt, $this->earliest[$key] ?? 0.0);
+            return max($dueAt, $this->tally->earliest[$key] ?? 0.0);
         }
 
-        $this->earliest[$key] = $dueAt + 1; // the other queues count in seconds
+        $this->tally->earliest[$key] = $dueAt + 1; // the other queues count in seconds
 
         return $dueAt;
     }

@@ -31,6 +31,9 @@ final class Tally
     /** @var array<string, array{count: int, names: list<string>}> the jobs that stay, by their reason */
     public array $staying = [];
 
+    /** @var array<array-key, float> by the unique key of a retry that has gone out: when a successor may be due */
+    public array $earliest = [];
+
     public function stays(string $reason, ?string $name = null, int $count = 1): void
     {
         if (!isset($this->staying[$reason]) && count($this->staying) >= self::MOST_REASONS) {
