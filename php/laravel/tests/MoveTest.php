@@ -8,7 +8,6 @@ use App\Journey;
 use App\Ledger;
 use App\Step;
 use App\Traveller;
-use Illuminate\Database\Events\QueryExecuted;
 use Illuminate\Support\Facades\Bus;
 use Illuminate\Support\Facades\DB;
 use Illuminate\Support\Facades\Queue;
@@ -166,11 +165,9 @@ final class MoveTest extends MoveTestCase
     {
         $this->serveBeside('sqlite');
         $this->pushWithKey('first', 'a');
-        $replace = fn () => $this->pushWithKey('last', 'a');
-        DB::listen(function (QueryExecuted $query) use (&$replace): void {
-            if ($replace && str_contains(json_encode($query->bindings), 'first')) {
-                [$now, $replace] = [$replace, null];
-                $now();
+        DB::connection('old')->beforeExecuting(function (string $query, array $values): void {
+            if (str_contains(json_encode($values), 'first')) {
+                $this->pushWithKey('last', 'a');
             }
         });
 
