@@ -139,6 +139,7 @@ final class QueueTest extends TestCase
         Queue::connection()->resume(name: Step::class);
         $wild = $this->project->await('it is handed out', fn () => Queue::pop());
         $this->assertSame([Step::class, 1], [$wild->resolveName(), $wild->attempts()]);
+        $wild->delete();
     }
 
     public function testLaravelPausesAQueueBeforeItsFirstJob(): void
