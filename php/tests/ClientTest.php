@@ -103,6 +103,24 @@ final class ClientTest extends TestCase
         $this->assertSame(Calls::make(new Client(), $calls), $remote);
     }
 
+    public function testAtTheLevelBeforeANameAndAReplacingPushAreHeldBack(): void
+    {
+        $this->server->kill();
+        $dir = new Directory();
+        $dir->write('pogod.toml', self::CONFIG);
+        (new Server($dir))->start('POGOD_FEATURE_LEVEL=6 pogod serve')->connect();
+
+        $calls = [
+            ['pause', 'default', 0.0, 'Wild'], ['pause', 'default', 60.0, 'Wild'], ['resume', 'default', 'Wild'],
+            ['push', 'default', 'a', ['unique_key' => 'k', 'on_duplicate' => 'replace']],
+        ];
+        foreach ([Calls::make(new Client(), $calls), PlainPhp::call($calls)] as $answers) {
+            $this->assertSame([true, true, true, true], array_column($answers, 'held_back'));
+        }
+        $status = json_decode(pogo_queue_status('default'))->queues[0];
+        $this->assertSame([false, 0], [$status->paused, $status->enqueued]);
+    }
+
     public function testSameAnswersWithoutNode(): void
     {
         $this->server->kill();
@@ -274,6 +292,13 @@ final class ClientTest extends TestCase
         }
         foreach ([3600.5, 1e-9, -1.0, NAN, 315360000.5] as $seconds) {
             array_push($calls, ['pause', "$queue-small", $seconds], ['pause', 'a b', $seconds]);
+        }
+        foreach (['App\Mail', '', str_repeat('n', 257), "\xff"] as $name) {
+            array_push($calls, ['pause', $queue, 0.0, $name], ['status', $queue], ['resume', $queue, $name]);
+        }
+        foreach (['replace', 'replace', 'debounce', 'keep', true] as $how) {
+            $options = ['unique_key' => 'r', 'on_duplicate' => $how];
+            array_push($calls, ['push', $queue, 'a', $options], ['pushMany', $queue, ['a', 'b'], $options]);
         }
         foreach (['acme', str_repeat('g', 129), 7] as $group) {
             $calls[] = ['push', $queue, 'a', ['group' => $group]];

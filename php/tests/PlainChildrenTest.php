@@ -99,6 +99,7 @@ final class PlainChildrenTest extends RemoteCoreTestCase
             '[$good, child("\xff")]' => 'ValueError .*UTF-8',
             '[$good, child(nope: 1)]' => 'ValueError .*nope',
             '[$good, child(idempotency_key: "k")]' => 'ValueError .*idempotency_key',
+            '[$good, child(unique_key: "k", on_duplicate: "replace")]' => 'ValueError .*without .*on_duplicate',
             '[$good, child(unique_key: "k"), child(unique_key: "k")]' => 'StepException 7 .*"2".*unique key',
             '[$good, child(unique_key: "parent")]' => 'StepException 7 .*"1".*unique key',
             '[$good, child(group: "g")]' => 'StepException 7 .*"1".*ordered group',
@@ -121,6 +122,22 @@ final class PlainChildrenTest extends RemoteCoreTestCase
             $this->assertMatchesRegularExpression("/$pattern/", implode($said), $arguments);
         }
         $this->assertSame([[], []], [$this->jobs('idle'), $this->jobs('small')]);
+    }
+
+    #[DataProvider('workers')]
+    public function testTheReplacingPushesOfAStepGiveOneSuccessor(bool $isRemote): void
+    {
+        $this->work($isRemote);
+
+        $this->assertSame(['holder', 'holder', 'last'], $this->job(<<<'PHP'
+            $job->step('push', function (): void {
+                $options = ['unique_key' => 'k', 'on_duplicate' => 'replace'];
+                (new Client())->push('default', 'note("first");', $options);
+                (new Client())->push('default', 'note("last");', $options);
+            });
+            note('holder');
+            turn('holder') > 1 || throw new Exception('once more');
+            PHP, ['unique_key' => 'k', 'max_attempts' => 2]));
     }
 
     public function testARetryWithAListThatHasChanged(): void

@@ -10,6 +10,7 @@ use JsonSerializable;
 use PHPUnit\Framework\Attributes\TestWith;
 use PHPUnit\Framework\TestCase;
 use Pogod\Client;
+use Pogod\Pushes\Succession;
 use Pogod\PushesFailed;
 use Pogod\Tests\Outbox\SharedNode;
 use Pogod\Tests\Support\PlainPhp;
@@ -36,6 +37,18 @@ final class TogetherClientTest extends TestCase
         $jobs = fn (string $queue): array => json_decode(pogo_queue_list($queue, 'ready'), true)['jobs'];
         $times = array_column([...$jobs($this->queue), ...$jobs("$this->queue-even")], 'pushed_at');
         $this->assertSame([101], array_values(array_count_values($times)));
+    }
+
+    public function testTheLastOfItsReplacingPushesStays(): void
+    {
+        $client = new Client();
+        $options = ['unique_key' => 'k', 'on_duplicate' => 'replace'];
+        $pushAll = fn () => array_map(fn (int $n) => $client->push($this->queue, "$n", $options), [1, 2, 3]);
+
+        // There, another push with the key would get takes_key_from.
+        (new Succession($this->queue, '1-1', 'k'))->during(fn () => $client->together($pushAll));
+
+        $this->assertSame(['3'], $this->payloads());
     }
 
     public function testALongLoopIsSentOnTheWay(): void
