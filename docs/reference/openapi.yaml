@@ -3688,6 +3688,7 @@ paths:
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
         "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
@@ -5364,6 +5365,7 @@ components:
         parent: {$ref: '#/components/schemas/Parent', description: while that job is kept}
         payload: {description: the first 4 KiB, type: string}
         payload_bytes: {format: int64, type: integer}
+        predecessor: {description: 'the job whose unique_key it has taken, and which runs first', type: string}
         priority: {format: int64, type: integer}
         progress: {$ref: '#/components/schemas/Progress', description: the last that it has reported}
         pushed_at: {format: date-time, type: string}
@@ -5385,7 +5387,7 @@ components:
           format: int64
           type: integer
         waits_for:
-          description: why a ready job may not start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
+          description: why a job that is due may not start. It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With name_pause or predecessor, the job counts as delayed, and has no due_at.
           type: string
         worker: {description: 'that runs it, as in a job', type: string}
       required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at, ended_at, stopped, original_id, attempts, max_attempts, reason, stopping, worker, group, waits_for, step_count, awaits]
@@ -5452,7 +5454,7 @@ components:
         pending: {description: ready jobs; a delayed one joins when it is due, format: int64, type: integer}
         reserved: {format: int64, type: integer}
         waits_for:
-          description: why its ready jobs may not start; only a reason of the group's own. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
+          description: why its ready jobs may not start; only a reason of the group's own. It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With name_pause or predecessor, the job counts as delayed, and has no due_at.
           type: string
       required: [group, pending, reserved, held_until, waits_for]
       type: object
@@ -5658,6 +5660,7 @@ components:
         payload: {type: string}
         payload_bytes: {description: a completed job may have kept fewer, format: int64, type: integer}
         payload_corrected: {description: One of the retries had a corrected payload., type: boolean}
+        predecessor: {description: 'the job whose unique_key it has taken, and which runs first', type: string}
         priority: {format: int64, type: integer}
         progress: {$ref: '#/components/schemas/Progress', description: the last that it has reported}
         pushed_at: {format: date-time, type: string}
@@ -5694,7 +5697,7 @@ components:
         unique_for: {description: seconds, type: number}
         unique_key: {type: string}
         waits_for:
-          description: why a ready job may not start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
+          description: why a ready job may not start. It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With name_pause or predecessor, the job counts as delayed, and has no due_at.
           type: string
         worker: {description: 'that runs it; remote/NAME, or offer/... until one accepts', type: string}
       required: [id, queue, name, group, state, waits_for, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping, stopped, ended_at, original_id, payload_bytes, origin, step_count, awaits, priority, tags, reason, output, history]
@@ -5760,6 +5763,7 @@ components:
           description: the groups of failed jobs, with ‹…› for every value
           items: {$ref: '#/components/schemas/JobShare'}
           type: array
+        set_aside: {description: delayed jobs that wait for a paused name or a predecessor, format: int64, type: integer}
         sleeping: {description: delayed jobs that sleep between their steps, format: int64, type: integer}
       required: [reasons, messages, names, queues, sleeping, awaiting_signal]
       type: object
@@ -5967,7 +5971,7 @@ components:
       properties:
         queue: {type: string}
         waits_for:
-          description: why ready jobs may not start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
+          description: why ready jobs may not start. It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With name_pause or predecessor, the job counts as delayed, and has no due_at.
           type: string
       required: [queue, waits_for]
       type: object
@@ -6209,6 +6213,17 @@ components:
         reason: {type: string}
       required: [node, reason]
       type: object
+    NamePause:
+      properties:
+        jobs: {description: that wait only for it; they count as delayed, format: int64, type: integer}
+        name: {type: string}
+        queue: {type: string}
+        until:
+          description: 'null: until it is resumed'
+          format: date-time
+          type: [string, "null"]
+      required: [queue, name, until, jobs]
+      type: object
     NewChild:
       additionalProperties: false
       properties:
@@ -6351,7 +6366,7 @@ components:
     Notice:
       properties:
         kind:
-          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent, disk_slow, worker_failing, member_down, member_behind, supervisor_silent]
+          enum: [wait, failures, schedule_failed, schedule_missed, state_differs, certificate_failed, page_failures, outbox_trouble, backup_overdue, scheduled_task_trouble, daemon_failing, remote_job_silent, disk_slow, worker_failing, member_down, member_behind, supervisor_silent, pages_hang, worker_script, pool_script, disk_low]
           type: string
         since: {format: date-time, type: string}
         subject:
@@ -6410,7 +6425,7 @@ components:
         queue: {type: string}
         since: {description: the waiting_since of that queue, format: date-time, type: string}
         waits_for:
-          description: why ready jobs may not start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
+          description: why ready jobs may not start. It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With name_pause or predecessor, the job counts as delayed, and has no due_at.
           type: string
       required: [queue, since, waits_for]
       type: object
@@ -6671,9 +6686,14 @@ components:
           description: the first of them
           items: {type: string}
           type: array
+        paused_names:
+          description: the first of them, by queue
+          items: {$ref: '#/components/schemas/NamePause'}
+          type: array
+        paused_names_total: {format: int64, type: integer}
         paused_total: {format: int64, type: integer}
         total: {format: int64, type: integer}
-      required: [total, paused, paused_total, limited, limited_total]
+      required: [total, paused, paused_total, limited, limited_total, paused_names, paused_names_total]
       type: object
     OverviewSchedules:
       properties:
@@ -6833,14 +6853,30 @@ components:
           maxLength: 128
           minLength: 1
           type: string
+        name:
+          description: only the jobs with this name; not with group. 409 beyond 64 names
+          maxLength: 256
+          minLength: 1
+          type: string
       type: object
     Paused:
       properties:
         for: {description: 'seconds, if they were given', type: number}
         group: {description: if one was given; then paused is about that group, type: string}
-        paused: {description: 'the group, if there is one', type: boolean}
+        name: {description: likewise, type: string}
+        paused: {description: 'the group or the name, if there is one', type: boolean}
         queue: {type: string}
       required: [queue, paused]
+      type: object
+    PausedName:
+      properties:
+        jobs: {description: that wait only for it; they count as delayed, format: int64, type: integer}
+        name: {type: string}
+        until:
+          description: 'null: until it is resumed'
+          format: date-time
+          type: [string, "null"]
+      required: [name, until, jobs]
       type: object
     Plot:
       description: Each list has a value for each step, or null if the node has none. The last step is not over yet.
@@ -7109,6 +7145,10 @@ components:
         max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
+        on_duplicate:
+          description: If another job has the unique_key and has not begun, it gets this payload, name and tags; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
+          enum: [replace, debounce]
+          type: string
         payload: {description: UTF-8; it is delivered as it is, type: string}
         priority: {description: Higher ones are delivered first., format: int64, maximum: 9, minimum: 0, type: integer}
         tags:
@@ -7182,6 +7222,10 @@ components:
         max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
+        on_duplicate:
+          description: If another job has the unique_key and has not begun, it gets this payload, name and tags; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
+          enum: [replace, debounce]
+          type: string
         payloads:
           description: at most 15 MiB together
           items: {type: string}
@@ -7243,6 +7287,10 @@ components:
         max_attempts: {description: Attempts until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
+        on_duplicate:
+          description: If another job has the unique_key and has not begun, it gets this payload, name and tags; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
+          enum: [replace, debounce]
+          type: string
         priority: {description: Higher ones are delivered first., format: int64, maximum: 9, minimum: 0, type: integer}
         tags:
           items: {maxLength: 128, minLength: 1, type: string}
@@ -7268,6 +7316,7 @@ components:
         lacks_lock: {description: the lock of the option "lock" cannot be taken, type: boolean}
         message: {type: string}
         ok: {type: boolean}
+        replaced: {type: boolean}
       required: [ok, code]
       type: object
     PushResults:
@@ -7286,6 +7335,7 @@ components:
         duplicate: {description: 'nothing was pushed: that job had the key already', type: boolean}
         id: {description: of the new job, type: string}
         queue: {type: string}
+        replaced: {description: 'no job was added: that one has this payload now', type: boolean}
       required: [queue, id]
       type: object
     PushedJob:
@@ -7320,7 +7370,10 @@ components:
           format: date-time
           type: [string, "null"]
         configured_limits: {$ref: '#/components/schemas/Limits', description: without the override}
-        delayed: {description: jobs that are not due yet, format: int64, type: integer}
+        delayed:
+          description: jobs that are not due yet, or wait for a paused name or a predecessor
+          format: int64
+          type: integer
         deleted: {description: jobs deleted while they waited or ran, format: int64, type: integer}
         dropped_full: {description: pushes answered 0, format: int64, type: integer}
         dropped_payload_too_large: {description: pushes answered 3, format: int64, type: integer}
@@ -7347,6 +7400,10 @@ components:
           format: date-time
           type: [string, "null"]
         paused: {description: no job is delivered; pushes are accepted, type: boolean}
+        paused_names:
+          description: the oldest pause first
+          items: {$ref: '#/components/schemas/PausedName'}
+          type: array
         paused_until:
           description: null also for a pause without an end
           format: date-time
@@ -7357,6 +7414,7 @@ components:
         queue: {type: string}
         ready: {description: the node is ready and the queue declared, type: boolean}
         released: {format: int64, type: integer}
+        replaced: {description: pushes that gave their payload to a waiting job, format: int64, type: integer}
         reserved: {description: jobs in an attempt, format: int64, type: integer}
         reserved_total: {description: deliveries, format: int64, type: integer}
         retried: {description: failed jobs that were enqueued again, format: int64, type: integer}
@@ -7369,9 +7427,9 @@ components:
           format: date-time
           type: [string, "null"]
         waits_for:
-          description: why none of its ready jobs may start. It is pause, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "".
+          description: why none of its ready jobs may start. It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With name_pause or predecessor, the job counts as delayed, and has no due_at.
           type: string
-      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at, paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for, groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since, backlog, keeps_completed, completed_since, visibility_timeout]
+      required: [queue, ready, pending, delayed, reserved, failed, enqueued, reserved_total, acked, released, failed_total, dropped_full, dropped_payload_too_large, dropped_shutdown, backend_errors, max_payload_bytes, oldest_pending_at, paused, deleted, purged, retried, trimmed, completed, expired, duplicates, idempotency_keys, postponed, waits_for, groups, limits, configured_limits, override_until, paused_until, held_until, waiting_since, backlog, keeps_completed, completed_since, visibility_timeout, replaced, paused_names]
       type: object
     QueueList:
       properties:
@@ -7701,9 +7759,10 @@ components:
       type: object
     Resume:
       additionalProperties: false
-      description: Without a group it ends the pause and the hold of the queue, but not those of its groups.
+      description: Without a group or a name it ends the pause and the hold of the queue, but not those of its groups and names.
       properties:
         group: {description: only this group, maxLength: 128, minLength: 1, type: string}
+        name: {description: only this name; not with group, maxLength: 256, minLength: 1, type: string}
       type: object
     Retry:
       additionalProperties: false

@@ -1115,7 +1115,7 @@ declare namespace Api {
 	}
 
 	interface Notice {
-		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble" | "daemon_failing" | "remote_job_silent" | "disk_slow" | "worker_failing" | "member_down" | "member_behind" | "supervisor_silent";
+		kind: "wait" | "failures" | "schedule_failed" | "schedule_missed" | "state_differs" | "certificate_failed" | "page_failures" | "outbox_trouble" | "backup_overdue" | "scheduled_task_trouble" | "daemon_failing" | "remote_job_silent" | "disk_slow" | "worker_failing" | "member_down" | "member_behind" | "supervisor_silent" | "pages_hang" | "worker_script" | "pool_script" | "disk_low";
 		since: Time;
 		subject: string;
 		text: string;
