@@ -110,6 +110,7 @@ func newBesieged(t *testing.T) *siege {
 
 		declareOptionQueues(n)
 		declareLimitQueues(n)
+		declareAsideQueue(n)
 		declareStepQueues(n)
 		admitRemoteWorkers(n)
 		declareSupervisedQueues(n)

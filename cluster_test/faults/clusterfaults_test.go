@@ -34,7 +34,8 @@ const longRun = 5 * time.Minute
 // become one job. Remote workers must keep their leases and tied locks, and spend no attempt on an offer. They
 // take jobs of the other loads too, and their late acks must count. A daemon that leaves children must never run twice.
 // A numbered call must take effect once. A completed job that is kept must have its result. A parent must push each
-// child once, go on only when all have ended, and get their outcomes.
+// child once, go on only when all have ended, and get their outcomes. No job may get a lease while its name is paused.
+// The jobs of a unique key must run one after the other, each with the last payload that was pushed to it.
 //
 // With POGOD_FAULTS=all, nodes are slow, disks fail and are full, data is wiped and flipped, clocks are set, calls are
 // lost, files are reloaded, leadership is transferred, members get twins, and states differ, too.
@@ -69,6 +70,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 		s.c = harness.NewCluster(t, harness.Build(t, ""), func(n *harness.Node) {
 			declareOptionQueues(n)
 			declareLimitQueues(n)
+			declareAsideQueue(n)
 			declareStepQueues(n)
 			admitRemoteWorkers(n)
 			declareOverdueQueue(n)
@@ -87,6 +89,7 @@ func runFaults(t *testing.T, seed uint64, names string) {
 	s.remote = startRemoteLoad(s.stepped, remotePace, remotePatterns)
 	s.families = startFamilyLoad(s.c, seed, familyPace, familiesInPHP...)
 	s.limits.hasRemoteWorkers.Store(true)
+	s.aside = startAsideLoad(s.c, seed)
 	s.rows = startOutboxLoad(s.c, seed, transactionPace)
 	s.numbered = startNumberedLoad(s.c)
 	s.fills = startBackfillLoad(s.c)
@@ -160,6 +163,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	if s.limits != nil {
 		s.limits.requireEnough(lasted)
 	}
+	if s.aside != nil {
+		s.aside.requireEnough(lasted)
+	}
 	if s.stepped != nil {
 		s.stepped.requireEnough(lasted)
 	}
@@ -180,6 +186,9 @@ func (s *siege) besiege(seed uint64, plan []strike, rate int) (*harness.Report, 
 	}
 
 	found := slices.Concat(s.fills.finish(), s.found)
+	if s.aside != nil {
+		found = append(found, s.aside.finish()...)
+	}
 	if s.keys != nil {
 		found = append(found, s.keys.finish()...)
 	}

@@ -39,6 +39,7 @@ type siege struct {
 	reloads  *reloads              // of the nodes' files; nil: they were not made for that
 	keys     *keyLoad              // nil: there is no load of locks and counters
 	limits   *limitLoad            // nil: there is no load of queues with limits
+	aside    *asideLoad            // nil: no name is paused, and no job replaced
 	stepped  *stepLoad             // nil: there is no load of jobs with steps
 	families *familyLoad           // nil: there is no load of parents with children
 	remote   *remoteLoad           // nil: there are no remote workers

@@ -16,6 +16,7 @@ const (
 
 	supervisorsLevel = 6
 	renewalsLevel    = 7
+	asideLevel       = 7 // it adds pauses by name, and on_duplicate
 	sparingLevel     = 6 // a failed child stays while its parent may need it
 )
 

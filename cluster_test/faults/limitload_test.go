@@ -10,16 +10,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"pogod/cluster_test/harness"
 	"pogod/internal/command"
 	"pogod/internal/link"
-	"pogod/queue"
-	"pogod/queue/queuejson"
-	"pogod/server/api"
 )
 
 // limitQueue is a queue of the load of limits. Its consumers are more than its limits allow, also without one node.
@@ -74,18 +70,11 @@ const limitBacklog = 3
 
 // limitLoad keeps queues with limits full, and works them on all nodes while faults strike.
 type limitLoad struct {
-	c                    *harness.Cluster
+	*turnLog
 	stopPushes, stop     context.CancelFunc
 	producers, consumers sync.WaitGroup
-	hasRemoteWorkers     atomic.Bool // the consumers also take remote turns
 
-	mu       sync.Mutex                // guards the rest
-	counter  uint64                    // the highest id or lease that a client has got
-	marks    []command.JobID           // of all accepted pushes
-	waiting  map[command.JobID]string  // accepted and not delivered yet: its queue and group
-	releases map[command.JobID]int     // that were sent, for each job that was delivered
-	turns    map[string][]harness.Turn // by queue
-	found    []harness.Violation
+	marks []command.JobID // of all accepted pushes; mu guards it
 }
 
 // limitJob is a job's payload.
@@ -97,10 +86,7 @@ type limitJob struct {
 // startLimitLoad waits until the limits are in force.
 func startLimitLoad(c *harness.Cluster, seed uint64) *limitLoad {
 	awaitLimits(c.Nodes[0])
-	l := &limitLoad{
-		c: c, waiting: map[command.JobID]string{}, releases: map[command.JobID]int{},
-		turns: map[string][]harness.Turn{},
-	}
+	l := &limitLoad{turnLog: newTurnLog(c)}
 	var pushing, working context.Context
 	working, l.stop = context.WithCancel(c.T.Context())
 	pushing, l.stopPushes = context.WithCancel(working)
@@ -121,17 +107,6 @@ func startLimitLoad(c *harness.Cluster, seed uint64) *limitLoad {
 		}
 	}
 	return l
-}
-
-// noNode is the node of a remote turn.
-const noNode = -1
-
-// hesitation is how late a remote worker accepts its offer. Only a rate is put to the test by that.
-func (q limitQueue) hesitation(r *rand.Rand) time.Duration {
-	if q.limits.Rate.Count == 0 || r.IntN(3) > 0 {
-		return 0
-	}
-	return time.Duration(r.Int64N(int64(time.Second)))
 }
 
 func awaitLimits(n *harness.Node) {
@@ -186,117 +161,16 @@ func (l *limitLoad) fill(k *optionClient, q limitQueue) {
 	var answer struct{ ID string }
 	k.ask(link.Request(nil, link.PushWith).String(q.name).String(asJSON(job)).String(asJSON(options)), &answer)
 	if id, ok := command.ParseJobID(answer.ID); ok {
+		l.notePush(id, line)
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		l.counter, l.marks = max(l.counter, id.Seq), append(l.marks, id)
-		if _, delivered := l.releases[id]; !delivered {
-			l.waiting[id] = line
-		}
+		l.marks = append(l.marks, id)
 	}
 }
 
 func asJSON(v any) string {
 	b, _ := json.Marshal(v) // of strings and numbers
 	return string(b)
-}
-
-// work takes a job, holds it for a moment, and ends its attempt in one of all ways.
-func (l *limitLoad) work(k *optionClient, q limitQueue, node int) {
-	where := node
-	if l.hasRemoteWorkers.Load() && k.IntN(remoteTurns) == 0 {
-		defer k.asRemote(l.c, l.c.Nodes[node])()
-		where = noNode
-	}
-
-	asked := time.Now()
-	got := k.take(q.name, 2*time.Second, q.hesitation(k.Rand))
-	id, lease, ok := queue.ParseDeliveryID(got.ID)
-	if !ok {
-		return
-	}
-	var job limitJob
-	err := json.Unmarshal([]byte(got.Payload), &job)
-	turn := harness.Turn{Job: id, Group: job.Group, Lease: lease, Attempts: got.Attempts, Node: where}
-	ending := k.ending()
-	turn.End = ending.end
-	if job.Hangs && got.Attempts == 1 && k.remote == nil { // a remote lease would take its place for most of a run
-		turn.End = harness.EndLeave
-	}
-
-	l.mu.Lock()
-	if err != nil || got.Group != job.Group {
-		l.found = append(l.found, harness.Violation{Kind: harness.Protocol, Text: fmt.Sprintf("delivered: %+v", got)})
-	}
-	explained := 1 + l.releases[id]
-	if l.releases[id] += 0; turn.End == harness.EndRelease {
-		l.releases[id]++
-	}
-	delete(l.waiting, id)
-	l.counter = max(l.counter, lease)
-	l.mu.Unlock()
-
-	if turn.Attempts > explained {
-		turn.Lost = lostAttempts(l.c.Nodes[node], q.name, id, turn.Attempts)
-	}
-
-	// The turn is on record before its end lets the next one begin.
-	l.mu.Lock()
-	at := len(l.turns[q.name])
-	l.turns[q.name] = append(l.turns[q.name], turn)
-	l.mu.Unlock()
-	if turn.End == harness.EndLeave {
-		return
-	}
-
-	harness.Pause(l.c.T.Context(), time.Duration(k.Int64N(int64(q.works))))
-	l.mu.Lock()
-	counter := l.counter
-	l.mu.Unlock()
-	mayBeLate := k.remote != nil && time.Since(asked) > harness.SureGrace // such an ack counts without a lease
-	if k.settle(&queue.Delivery{Queue: q.name, Job: id, Lease: lease}, ending) && !mayBeLate {
-		l.mu.Lock()
-		l.turns[q.name][at].HeldAt = counter
-		l.mu.Unlock()
-	}
-}
-
-// ending draws a call that settles a delivery.
-func (k *optionClient) ending() settlement {
-	switch n := k.IntN(100); {
-	case n < 2:
-		return settlement{end: harness.EndRelease, delay: time.Second}
-	case n < 15:
-		return settlement{end: harness.EndRelease}
-	case n < 35:
-		holds := []string{"", "", "", "group", "group", "queue"}[k.IntN(6)]
-		return settlement{harness.EndPostpone, time.Duration(k.IntN(3)) * 50 * time.Millisecond, holds}
-	case n < 40:
-		return settlement{end: harness.EndFail}
-	}
-	return settlement{end: harness.EndAck}
-}
-
-// lostAttempts counts the interruptions and time-outs in a job's history. It returns -1 if that cannot be read, or
-// may have lost its beginning.
-func lostAttempts(n *harness.Node, name string, id command.JobID, attempts int) (lost int) {
-	const kept = 10
-	ctx, cancel := context.WithTimeout(n.T.Context(), harness.HealedFor)
-	defer cancel()
-	body, err := n.Get(ctx, fmt.Sprint(api.ListQueues.Path, "/", name, "/jobs/", id))
-	var job queuejson.JobStatus
-	if err != nil || json.Unmarshal(body, &job) != nil || len(job.History) >= kept {
-		return -1
-	}
-	if int(job.Attempts) < attempts { // a remote worker has got the job from another node, and n lags
-		return -1
-	}
-
-	for _, a := range job.History {
-		if a.Outcome == queue.Interrupted.String() || a.Outcome == queue.TimedOut.String() {
-			lost++
-		}
-	}
-	return lost
 }
 
 const unexcusedSign = ": deliveries without a lost attempt"
@@ -379,9 +253,6 @@ func (l *limitLoad) finish() []harness.Violation {
 	l.consumers.Wait()
 
 	found, _ = l.judge()
-	for id, line := range l.waiting {
-		found = append(found, harness.Violation{Kind: harness.LostJob, Text: fmt.Sprint("job ", id, " of ", line)})
-	}
 
 	var record strings.Builder
 	for _, q := range limitQueues {
@@ -390,7 +261,7 @@ func (l *limitLoad) finish() []harness.Violation {
 		}
 	}
 	harness.WriteFile(t, filepath.Join(t.ArtifactDir(), "limits"), []byte(record.String()))
-	return found
+	return append(found, l.undelivered()...)
 }
 
 // TestControlLimits takes a node that gets a limit wrong: the load must find each, for queues and for groups.

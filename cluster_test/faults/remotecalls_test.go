@@ -86,6 +86,8 @@ type remoteAnswer struct {
 	Group       string
 	Attempts    int
 	Retried     bool
+	Replaced    bool
+	IDs         []string
 	Timeout     float64
 	Fence       uint64
 	Tied        bool

@@ -60,6 +60,8 @@
 // counter, and an id has the cluster time of its push. So they say what came first and how much time lay between, and
 // no fault excuses anything. A lease counts only for as long as an accepted call proves that it existed.
 //
+// [CheckAside] judges pauses by name and replacing pushes by the same counter.
+//
 // # Steps
 //
 // [CheckSteps] judges a record that handlers in Go and in PHP, and the senders of signals, append to. A step's result

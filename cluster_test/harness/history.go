@@ -52,6 +52,10 @@ const (
 	OutOfOrder    Kind = "group out of order"           // a job came after a later one of its ordered group
 	AttemptSpent  Kind = "attempt spent by waiting"     // or by postponing, or by a sleep
 
+	PausedRan    Kind = "paused job ran"    // it got a lease between the pause of its name and the resume
+	PayloadLost  Kind = "last payload lost" // a job ran without the last payload that was accepted for it
+	OlderPayload Kind = "older payload ran" // after a newer one of its unique key
+
 	StepRanAgain Kind = "kept step ran again"         // in a later attempt
 	StepChanged  Kind = "step changed its result"     // or has one that no attempt has made
 	StepStale    Kind = "step kept for a stale lease" // its job had been delivered again before
@@ -103,7 +107,7 @@ var kinds = []Kind{
 	OriginalDisplaced, TwinAdmitted, TwinGotData, StepRanAgain, StepChanged, StepStale, ChildTwice, ChildLost,
 	ChildOrphan, SignalLost, SignalGot, WokeEarly, NeverEnded, RowTwice, RowLost,
 	LeaseLost, LeaseOfOffer, AttemptNotRun, LockLost, LockStranded, EndedHealthy, NotEnded, NotBack, ResultLost,
-	WentOnEarly, OutcomeWrong, OutcomeChanged, idle, heldUp,
+	WentOnEarly, OutcomeWrong, OutcomeChanged, PausedRan, PayloadLost, OlderPayload, idle, heldUp,
 }
 
 // Violation is one thing that should not have happened.

@@ -60,6 +60,7 @@ const (
 type Turn struct {
 	Job      command.JobID
 	Group    string // as it was pushed
+	Payload  string
 	Lease    uint64
 	Attempts int
 	Node     int

@@ -272,6 +272,9 @@ const (
 // QueueNumbered keeps the jobs of numberedLoad until they are judged.
 const QueueNumbered = "numbered"
 
+// QueueAside has the paused names and the replaced jobs of asideLoad.
+const QueueAside = "aside"
+
 // QueueRows gets the rows of outboxLoad.
 const QueueRows = "rows"
 

@@ -356,7 +356,7 @@ func (r *Report) compare(queues map[string]QueueStatus) {
 			QueueCapped, QueuePaced, QueueOrdered, QueueSteps, QueueStepsPHP, QueueChildren, QueueRows,
 			QueueRemote, QueueStepsRemote, QueueKeptLease, QueueOverdue, QueueNumbered, QueueResults,
 			QueueFamilies, QueueFamiliesRemote, QueueFamiliesPHP, QueueSupervised, QueueHanging,
-			QueueTray, QueueTrayHosted, QueueTrayLoop,
+			QueueTray, QueueTrayHosted, QueueTrayLoop, QueueAside,
 		}, name) {
 			continue
 		}
