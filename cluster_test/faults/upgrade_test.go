@@ -23,7 +23,8 @@ func holdLevel(level int) string { return fmt.Sprint("POGOD_FEATURE_LEVEL=", lev
 
 // TestRollingUpgrade replaces three nodes of the previous release by this version, one at a time, under all loads. One
 // goes back before the level rises. No call may fail and nothing may be lost, and a remote worker keeps its lease and
-// its tied lock throughout. At the end the release is refused.
+// its tied lock throughout. A pause by name and a replacing push are refused until the level rises. At the end the
+// release is refused.
 func TestRollingUpgrade(t *testing.T) {
 	t.Parallel()
 	u := newUpgrade(t, previous.pogod(t), harness.Build(t, ""), func(*harness.Node) {})
@@ -71,6 +72,7 @@ func newUpgrade(t *testing.T, release, current string, prepare func(*harness.Nod
 		declareOutboxQueue(n)
 		declareNumberedQueue(n)
 		declareResultQueue(n)
+		declareAsideQueue(n)
 		n.PHP += limitSections() + eachSecond() + hubApp
 	})
 	for _, n := range u.Nodes {
@@ -169,6 +171,7 @@ func (u *upgrade) worksUnder(level int, leaders ...int) {
 			reaches(n, level)
 			u.lease.isOn(n)
 			u.kept.areOn(n)
+			u.setsAsideOrRefuses(n, level)
 		}
 
 		hash, differ := u.SameState()
