@@ -201,9 +201,9 @@ func (l *asideLoad) pushBurst(k *remoteCaller, r *rand.Rand, job *harness.AsideJ
 	var id command.JobID
 	for range 1 + r.IntN(3) {
 		job.Version++
-		job.Name = []string{"keyed", nameOfRound(l.round.Load())}[r.IntN(2)]
+		job.Name = []string{"one", "other", nameOfRound(l.round.Load())}[r.IntN(3)]
 		a := l.insist(k, pushingAside(jsonObject{
-			"payload": asJSON(job), "name": job.Name, "delay": float64(r.IntN(2)) * asidePace.Seconds(),
+			"payload": asJSON(job), "name": job.Name, "delay": []float64{0, 0, 0, asidePace.Seconds()}[r.IntN(4)],
 			"unique_key": job.Key, "on_duplicate": []string{"replace", "debounce"}[r.IntN(2)],
 			"idempotency_key": fmt.Sprint(job.Key, " ", job.Version),
 		}))
