@@ -206,7 +206,7 @@ func TestALeaderWithLittleRoomHandsOver(t *testing.T) {
 
 // What notes say of a disk with little room.
 const (
-	noteRefuses = "until then, pushes are refused as failed (5)"
+	noteRefuses = "pushes are refused as failed (5) until there is more space"
 	noteLow     = "if this node were the leader, pushes would be refused"
 )
 

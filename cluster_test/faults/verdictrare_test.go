@@ -222,7 +222,7 @@ func TestAKeyWithoutEffectHasOneVerdict(t *testing.T) {
 	}
 
 	j.meet(n, []verdictCase{{
-		api.OfMachine + " configuration", api.Warning, false, include("[cluster]\ncompare_every = '1m'\n"), include(""),
+		api.OfMachine, api.Warning, false, include("[cluster]\ncompare_every = '1m'\n"), include(""),
 	}})
 	j.awaitNotices(nil)
 }

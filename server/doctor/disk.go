@@ -88,20 +88,28 @@ func (p *checker) disk() {
 	}
 }
 
-// space checks the file system of the data directory. It returns the directory that it has looked at, if it could.
-func (p *checker) space() (_ string, ok bool) {
-	const check = "disk"
-	dir := existingParent(p.cfg.Node.DataDir)
+// fileSystem checks that of the data directory. It returns the directory that it has looked at, and its free bytes.
+func (p *checker) fileSystem() (dir string, free int64, ok bool) {
+	dir = existingParent(p.cfg.Node.DataDir)
 	var st unix.Statfs_t
 	if err := unix.Statfs(dir, &st); err != nil {
-		p.warn(check, "check the directory's permissions", "cannot read the free space of %s: %v", dir, err)
-		return "", false
+		p.warn("disk", "check the directory's permissions", "cannot read the free space of %s: %v", dir, err)
+		return "", 0, false
 	}
 	if kind, ok := fileSystems[int64(st.Type)&0xffffffff]; ok {
-		p.warn(check, "put [node] data_dir on a disk of this machine", "%s is on %s: %s", dir, kind.name, kind.why)
+		p.warn("disk", "put [node] data_dir on a disk of this machine", "%s is on %s: %s", dir, kind.name, kind.why)
+	}
+	return dir, int64(st.Bavail) * st.Bsize, true
+}
+
+// space also checks how much is free there.
+func (p *checker) space() (_ string, ok bool) {
+	const check = "disk"
+	dir, free, ok := p.fileSystem()
+	if !ok {
+		return "", false
 	}
 
-	free := int64(st.Bavail) * st.Bsize
 	switch {
 	case free < p.cfg.Node.MinFreeBytes && p.hasProblems:
 	case free < p.cfg.Node.MinFreeBytes:

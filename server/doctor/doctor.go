@@ -90,14 +90,16 @@ func Examine(ctx context.Context, o Options) []api.Finding {
 // Self makes the checks of the machine that a running node can make often. It writes, binds, starts and asks nothing.
 func Self(cfg *config.Config) []api.Finding {
 	p := checkNode(cfg)
+	p.space()
 	p.machine()
 	return p.all
 }
 
 // OfNode is the part of Self that belongs among a node's problems. It leaves out the user, the limits and NTP: those
-// are often not the operator's to choose, and would hide what has just gone wrong.
+// are often not the operator's to choose, and would hide what has just gone wrong. A node watches its free space itself.
 func OfNode(cfg *config.Config) []api.Finding {
 	p := checkNode(cfg)
+	p.fileSystem()
 	p.clockIsSet(time.Now())
 	return p.all
 }
@@ -106,7 +108,6 @@ func checkNode(cfg *config.Config) *checker {
 	p := &checker{cfg: cfg, node: os.Getpid(), hasProblems: true}
 	p.inert()
 	p.dataDirectory()
-	p.space()
 	return p
 }
 

@@ -10,7 +10,7 @@ func TestAFailingDaemonIsOneIncidentOnAllNodes(t *testing.T) {
 	w := newWorld(t)
 	w.daemons = map[string][]string{"ssr": {"a", "b", "c"}}
 	begun := w.hears(minute, "open daemon_failing ssr")[0]
-	if !strings.HasPrefix(begun.Text, `Daemon “ssr” keeps failing on node “a” and 2 others. There, "pogod status"`) {
+	if !strings.HasPrefix(begun.Text, `Daemon “ssr” keeps failing on node “a”, “b”, “c”. There, "pogod status"`) {
 		t.Error(begun.Text)
 	}
 

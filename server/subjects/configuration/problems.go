@@ -1,6 +1,7 @@
 package configuration
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -16,7 +17,6 @@ var (
 	restart  = &subjects.Kind{Name: "restart_needed"}
 	replaced = &subjects.Kind{Name: "programs_replaced", Over: "the programs on the disk are those that run again"}
 	misfit   = &subjects.Kind{Name: "role_misfit"}
-	machine  = &subjects.Kind{Name: api.OfMachine, About: "{}"}
 )
 
 func (s *subject) problems() (all []subjects.Problem) {
@@ -50,8 +50,9 @@ func (s *subject) checkMachine() {
 	var all []subjects.Problem
 	for _, f := range s.Machine() {
 		if f.Level != api.OK {
-			all = append(all, subjects.Problem{
-				Kind: machine, Name: f.Check, Level: f.Level, Text: f.Text, Advice: f.Advice,
+			s.checks[f.Check] = cmp.Or(s.checks[f.Check], &subjects.Kind{Name: api.OfMachine, About: f.Check})
+			all = append(all, subjects.Problem{ // one check may have several findings
+				Kind: s.checks[f.Check], Name: f.Text, Level: f.Level, Text: f.Text, Advice: f.Advice,
 				Public: `"pogod doctor" has a finding about the ` + f.Check,
 			})
 		}

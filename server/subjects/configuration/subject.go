@@ -32,11 +32,12 @@ type subject struct {
 	Config
 	ofMachine subjects.Last[[]subjects.Problem]
 	probed    time.Time
+	checks    map[string]*subjects.Kind // of the machine, by their names
 }
 
 // New returns the subject.
 func New(cfg Config) subjects.Subject {
-	s := &subject{Config: cfg}
+	s := &subject{Config: cfg, checks: map[string]*subjects.Kind{}}
 	return subjects.Subject{
 		Handlers: s.handlers, Status: s.status, Metrics: putMetrics, Problems: s.problems, Probe: s.checkMachine,
 	}

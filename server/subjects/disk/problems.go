@@ -37,11 +37,11 @@ func (d *subject) listKept() []string {
 
 func (d *subject) problems() (all []subjects.Problem) {
 	if err := d.Space.CheckSpace(); err != nil {
-		effect := "free some space: if this node were the leader, pushes would be refused"
+		effect := "if this node were the leader, pushes would be refused"
 		if d.Leading() {
-			effect = "free some space: until then, pushes are refused as failed (5)"
+			effect = "pushes are refused as failed (5) until there is more space"
 		}
-		all = append(all, subjects.Problem{Kind: low, Level: api.Broken, Text: err.Error(), Advice: effect})
+		all = append(all, subjects.Problem{Kind: low, Level: api.Broken, Text: err.Error() + ": " + effect})
 	}
 
 	syncs := d.SlowDisks()
