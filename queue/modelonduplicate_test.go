@@ -3,6 +3,7 @@ package queue_test
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"pogod/internal/command"
 )
@@ -21,7 +22,8 @@ func (m *model) hasEnded(j *modelJob) bool { return j.place >= isFailed || !slic
 
 // isReplaceable reports whether a job waits, and has no attempts, steps or parent. A successor's signals do not count.
 func (j *modelJob) isReplaceable() bool {
-	return j.place < isReserved && len(j.history) == 0 && (len(j.steps) == 0 || j.predecessor != nil) && j.child == nil
+	isFresh := len(j.history) == 0 && j.first == j.id
+	return j.place < isReserved && isFresh && (len(j.steps) == 0 || j.predecessor != nil) && j.child == nil
 }
 
 // replace needs room only for the bytes that it adds. The job keeps its id and its other options.
@@ -40,6 +42,10 @@ func (m *model) replace(j *modelJob, c *command.Command, o command.Options, how 
 	q.replacements++
 	j.payload, j.origin = string(c.Payload), c.Origin
 	j.options.Name, j.options.Tags = o.Name, o.Tags
+	if j.options.Expires = o.Expires; o.Expires > 0 {
+		age := min(max(m.now-j.id.Millis, 0), (command.MaxTime - o.Expires).Milliseconds())
+		j.options.Expires += time.Duration(age) * time.Millisecond
+	}
 	switch {
 	case how == command.Debounce:
 		m.debounce(j, int64(c.Delay))

@@ -134,6 +134,9 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 	}
 
 	other, onDuplicate := m.holder(q, options.UniqueKey), options.OnDuplicate
+	if other == nil && onDuplicate != command.KeepFirst { // after unique_for, only the delay no longer begins anew
+		other, onDuplicate = m.owner(q, options.UniqueKey), command.Replace
+	}
 	if other != nil && other.id == options.TakesKeyFrom {
 		other = nil
 	}
@@ -214,9 +217,17 @@ func (m *model) give(j *modelJob, options command.Options) {
 
 // holder returns the job that has a unique key, or nil.
 func (m *model) holder(q *modelQueue, key string) *modelJob {
+	j := m.owner(q, key)
+	if j != nil && j.options.UniqueFor > 0 && j.id.Millis+j.options.UniqueFor.Milliseconds() <= m.now {
+		return nil
+	}
+	return j
+}
+
+// owner is holder without unique_for.
+func (m *model) owner(q *modelQueue, key string) *modelJob {
 	for _, j := range m.jobs {
-		lapsed := j.options.UniqueFor > 0 && j.id.Millis+j.options.UniqueFor.Milliseconds() <= m.now
-		if j.hasKey && j.queue == q && j.options.UniqueKey == key && j.place < isFailed && !lapsed {
+		if j.hasKey && j.queue == q && j.options.UniqueKey == key && j.place < isFailed {
 			return j
 		}
 	}

@@ -203,6 +203,7 @@ func (m *model) pushFor(parent *modelJob, pushes []command.Command, next uint64)
 		options, _ := command.DecodeOptions(push.Options)
 		hadKey, jobs := parent.hasKey, len(m.jobs)
 		parent.hasKey = hadKey && options.OnDuplicate != command.KeepFirst
+		restarts := options.OnDuplicate == command.Debounce && m.holder(m.queue(push.Queue), options.UniqueKey) != nil
 		r := m.push(&push, observed{job: command.JobID{Seq: next}})
 		isHeir := func(j *modelJob) bool {
 			return j.queue == parent.queue && j.options.UniqueKey == parent.options.UniqueKey
@@ -212,7 +213,7 @@ func (m *model) pushFor(parent *modelJob, pushes []command.Command, next uint64)
 		if r.Code != command.Accepted {
 			panic("the model refuses a push that it has tried")
 		}
-		goesLast := options.OnDuplicate == command.Debounce && push.Delay == 0 // its new place takes a number
+		goesLast := restarts && push.Delay == 0 // its new place takes a number
 		if !r.Duplicate && (!r.Replaced || goesLast) {
 			next += uint64(push.Jobs())
 		}

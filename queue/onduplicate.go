@@ -2,6 +2,7 @@ package queue
 
 import (
 	"errors"
+	"time"
 
 	"pogod/internal/command"
 	"pogod/queue/internal/keys"
@@ -12,21 +13,21 @@ import (
 
 // replaceable finds the holder of a key if a push may change it. The record has no Job otherwise.
 //
-// An attempt or a step belongs to the old payload, and a parent or a schedule expects that payload to run. A successor
-// can have no step but a signal.
+// An attempt, a retry or a step belongs to the old payload, and a parent or a schedule expects that payload to run. A
+// successor can have no step but a signal.
 func (q *queueState) replaceable(env *Env, holder keys.Claim) (Record, error) {
 	r, err := q.records.find(env.Tx, holder.Job, IsDelayed, IsReady)
 	if r.Job == nil {
 		return Record{}, err
 	}
 	hasSteps := r.Kept.Count > 0 && r.Predecessor.Seq == 0
-	if len(r.History) > 0 || hasSteps || r.IsChild() || r.Schedule != "" {
+	if len(r.History) > 0 || r.FirstID() != r.ID || hasSteps || r.IsChild() || r.Schedule != "" {
 		return Record{}, nil
 	}
 	return r, nil
 }
 
-// replacePayload gives a waiting job the payload of a push, with its name, tags and origin.
+// replacePayload gives a waiting job the payload of a push, with its name, tags, origin and expiry.
 func (q *queueState) replacePayload(
 	env *Env, r Record, c *command.Command, o *command.Options, how command.OnDuplicate,
 ) (command.Result, error) {
@@ -40,7 +41,11 @@ func (q *queueState) replacePayload(
 		return command.Result{}, err
 	}
 	own := *r.options
-	own.Name, own.Tags = o.Name, o.Tags
+	own.Name, own.Tags, own.Expires = o.Name, o.Tags, o.Expires
+	if o.Expires > 0 { // a job's counts from its id
+		age := min(max(env.Now-r.ID.Millis, 0), (command.MaxTime - o.Expires).Milliseconds())
+		own.Expires += time.Duration(age) * time.Millisecond
+	}
 	r.Payload, r.PushedBy, r.options = c.Payload, c.Origin, &own
 	q.gauges.Bytes += uint64(added)
 	q.counters.Replaced++

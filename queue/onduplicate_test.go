@@ -120,3 +120,50 @@ func TestAPushDoesNotReplaceTheJobOfASchedule(t *testing.T) {
 	}
 	reserves(m, session, "slot")
 }
+
+func TestUniqueForBoundsADebounceAndKeepsItsOrder(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session, o := m.OpenSession(), debouncing
+	o.UniqueFor = time.Minute
+	for _, payload := range []string{"a", "b", "first"} {
+		pushAs(m, payload, 50_000, o)
+		tickAll(m, m.Now+40_000)
+	}
+	running := reserves(m, session, "first")
+
+	pushAs(m, "middle", 0, o)
+	tickAll(m, m.Now+61_000)
+	pushAs(m, "last", 0, o)
+	reserves(m, session)
+	m.Apply(queuetest.Settle(command.Ack, &running[0]))
+	tickAll(m, m.Now)
+	reserves(m, session, "last")
+}
+
+func TestTheLastPayloadDoesNotExpireWithAnEarlierOne(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session, o := m.OpenSession(), replacing
+	o.Expires = time.Minute
+	pushAs(m, "old", 0, o)
+	m.Now += 61_000 // without a Tick
+	pushAs(m, "renewed", 0, o)
+	tickAll(m, m.Now+59_000)
+	if r := pushAs(m, "last", 30_000, debouncing); !r.Replaced {
+		t.Errorf("%+v", r)
+	}
+	tickAll(m, m.Now+30_000)
+	reserves(m, session, "last")
+}
+
+func TestARetriedJobIsNotReplaced(t *testing.T) {
+	t.Parallel()
+	m := queuetest.MachineOf(t, limitedTo(queue.Limits{}))
+	session := m.OpenSession()
+	first := pushAs(m, "old", 0, replacing)
+	m.Apply(queuetest.Settle(command.Fail, &reserves(m, session, "old")[0]))
+	m.Apply(&command.Command{Op: command.RetryFailed, Queue: "q", Job: first.Job})
+	pushAs(m, "last", 0, replacing)
+	reserves(m, session, "old")
+}

@@ -110,7 +110,14 @@ func (q *queueState) admit(env *Env, c *command.Command, base *Job, payloads [][
 
 // admitJobs is admit without the lock.
 func (q *queueState) admitJobs(env *Env, c *command.Command, base *Job, payloads [][]byte) (command.Result, error) {
-	takesKeyFrom, onDuplicate := base.Options().TakesKeyFrom, base.Options().OnDuplicate
+	holder, err := q.keys.Holder(env.ofPart(), base.Options(), base.Options().TakesKeyFrom)
+	if err != nil {
+		return command.Result{}, err
+	}
+	onDuplicate := base.Options().OnDuplicate
+	if onDuplicate == command.Debounce && q.keys.HasLapsed(holder, env.Now) { // that bounds the wait
+		onDuplicate = command.Replace
+	}
 	if o := base.options; o != nil { // they belong to the push; the job does not keep them
 		o.TakesKeyFrom, o.OnDuplicate = command.JobID{}, command.KeepFirst
 	}
@@ -119,11 +126,10 @@ func (q *queueState) admitJobs(env *Env, c *command.Command, base *Job, payloads
 	if !ok {
 		return failure(command.Failure)
 	}
-	holder, err := q.keys.Holder(env.ofPart(), base.Options(), takesKeyFrom)
-	if err != nil || holder.Exists() && onDuplicate == command.KeepFirst {
-		return q.duplicate(holder), err
-	}
 	if holder.Exists() {
+		if onDuplicate == command.KeepFirst {
+			return q.duplicate(holder), nil
+		}
 		switch waiting, err := q.replaceable(env, holder); {
 		case err != nil:
 			return command.Result{}, err

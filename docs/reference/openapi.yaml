@@ -7146,7 +7146,7 @@ components:
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
         on_duplicate:
-          description: If another job has the unique_key and has not begun, it gets this payload, name and tags; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
+          description: If another job has the unique_key and has not begun, it gets this payload, name, tags and expiry; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
           enum: [replace, debounce]
           type: string
         payload: {description: UTF-8; it is delivered as it is, type: string}
@@ -7223,7 +7223,7 @@ components:
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
         on_duplicate:
-          description: If another job has the unique_key and has not begun, it gets this payload, name and tags; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
+          description: If another job has the unique_key and has not begun, it gets this payload, name, tags and expiry; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
           enum: [replace, debounce]
           type: string
         payloads:
@@ -7288,7 +7288,7 @@ components:
         max_crashes: {description: Crashes until the job has failed., format: int64, maximum: 1000000, minimum: 0, type: integer}
         name: {description: 'The kind of job, such as its class.', maxLength: 256, minLength: 1, type: string}
         on_duplicate:
-          description: If another job has the unique_key and has not begun, it gets this payload, name and tags; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
+          description: If another job has the unique_key and has not begun, it gets this payload, name, tags and expiry; debounce also restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
           enum: [replace, debounce]
           type: string
         priority: {description: Higher ones are delivered first., format: int64, maximum: 9, minimum: 0, type: integer}

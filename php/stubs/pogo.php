@@ -342,10 +342,10 @@ function pogo_queue_watch(array $queues, float $wait): bool {}
  * A push that is refused does not use up its key. The node checks the options, so without a node the answer is
  * *unavailable* (2).
  *
- * With `on_duplicate`, a holder of the key that has not begun gets this payload, name and tags. It keeps its id and its
- * other options. `replace` keeps its place too, and `debounce` lets it wait anew, for the `delay` of this push. If the
- * holder has begun, a new job takes the key, and waits for the end of all its attempts. The option does not go with
- * `takes_key_from` or `lock`, nor `debounce` with `expires`. Children and the rows of an outbox cannot have it.
+ * With `on_duplicate`, a holder of the key that has not begun gets this payload, name, tags and expiry. It keeps its id
+ * and its other options. `replace` keeps its place too, and `debounce` lets it wait anew, for the `delay` of this push.
+ * If the holder has begun, a new job takes the key, and waits for the end of all its attempts. The option does not go
+ * with `takes_key_from` or `lock`, nor `debounce` with `expires`. Children and the rows of an outbox cannot have it.
  *
  * Jobs with the same priority and group start in the order in which they became ready. A job that expires fails with
  * the reason `expired`, even in a paused queue. An attempt that has begun may finish.

@@ -85,8 +85,8 @@ type PushOptions struct {
 	UniqueKey string `json:"unique_key,omitempty" schema:"minLength: 1, maxLength: 256"`
 	// How long unique_key holds.
 	UniqueFor Span `json:"unique_for,omitempty" schema:"minimum: 0.001"`
-	// If another job has the unique_key and has not begun, it gets this payload, name and tags; debounce also restarts
-	// its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
+	// If another job has the unique_key and has not begun, it gets this payload, name, tags and expiry; debounce also
+	// restarts its delay. Otherwise the new job waits for the end of that one. Not with takes_key_from or lock.
 	OnDuplicate string `json:"on_duplicate,omitempty" schema:"enum: [replace, debounce]"`
 	// The id of a job. If that has the unique_key, the new job takes it over.
 	TakesKeyFrom string `json:"takes_key_from,omitempty"`

@@ -76,13 +76,18 @@ func (b Batch) Add(queue string, o *command.Options) (isKeptOut bool) {
 }
 
 // Holder returns a job, other than except, that keeps a job with these options out now. unique_for needs no Tick: the
-// next push finds the claim too old, and overwrites it.
+// next push finds the claim too old, and overwrites it. One with on_duplicate does not, or it could overtake that job.
 func (s *Set) Holder(env entry.Env, o *command.Options, except command.JobID) (Claim, error) {
 	c, err := s.read(env.Tx, uniqueKeys, o.UniqueKey)
-	if c.Job == except || c.until != 0 && c.until+s.timeline.Shift(c.Job.Seq) <= env.Now {
+	if c.Job == except || o.OnDuplicate == command.KeepFirst && s.HasLapsed(c, env.Now) {
 		return Claim{}, err
 	}
 	return c, err
+}
+
+// HasLapsed reports whether the unique_for of a claim is over.
+func (s *Set) HasLapsed(c Claim, now int64) bool {
+	return c.until != 0 && c.until+s.timeline.Shift(c.Job.Seq) <= now
 }
 
 // Take gives a new job its keys.
