@@ -13,7 +13,8 @@ use Pogod\Remote\Tray;
 use Pogod\Worker;
 
 $release = getenv('TRAY_RELEASE'); // the programs of the last one, which has no trays
-require ($release ? "$release/.." : __DIR__ . '/../../..') . '/php/src/autoload.php';
+$checkout = $release ? "$release/.." : __DIR__ . '/../../..';
+require "$checkout/php/src/autoload.php";
 
 $dir = getenv('TRAY_DIR');
 $queue = basename($dir);

@@ -5,8 +5,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 
 	"pogod/internal/command"
 	"pogod/queue/internal/buckets"
@@ -20,7 +18,8 @@ type Census struct {
 	expected buckets.Expected
 
 	unended    map[uint64]bool        // the jobs with a unique key, by seq
-	successors map[command.JobID]bool // true: only its link can let it go
+	successors map[command.JobID]bool // true: it is set aside, so only its link can let it go
+	stranded   int                    // how many of those have no link so far
 }
 
 // NewCensus returns one that has counted no job.
@@ -41,7 +40,11 @@ func (c *Census) Count(job command.JobID, o *command.Options) error {
 }
 
 // CountSuccessor is also for such a job, if it has a predecessor.
-func (c *Census) CountSuccessor(job command.JobID, isAside bool) { c.successors[job] = isAside }
+func (c *Census) CountSuccessor(job command.JobID, isAside bool) {
+	if c.successors[job] = isAside; isAside {
+		c.stranded++
+	}
+}
 
 // compareLinks fails if a successor would wait for ever, or if a link waits without both of its jobs.
 func (c *Census) compareLinks() error {
@@ -49,17 +52,18 @@ func (c *Census) compareLinks() error {
 	err := c.set.buckets.Walk(c.tx, successors, nil, func(k, v []byte) (bool, error) {
 		var l link
 		err := l.fields().Decode(v)
-		_, exists := c.successors[l.successor]
+		isAside, exists := c.successors[l.successor]
 		if k[0] == linkWaits && (!exists || !c.unended[binary.BigEndian.Uint64(k[1:])]) {
 			err = fmt.Errorf("%w: the link to job %s lacks one of its jobs", buckets.ErrInconsistent, l.successor)
 		}
 		counted[k[0]]++
-		delete(c.successors, l.successor)
+		if delete(c.successors, l.successor); isAside {
+			c.stranded--
+		}
 		return true, err
 	})
 
-	isStranded := slices.Contains(slices.Collect(maps.Values(c.successors)), true)
-	if err == nil && (isStranded || counted != [2]uint64{c.set.waitingLinks, c.set.freeLinks}) {
+	if err == nil && (c.stranded > 0 || counted != [2]uint64{c.set.waitingLinks, c.set.freeLinks}) {
 		return fmt.Errorf("%w: it has %v links, and these successors have none: %v",
 			buckets.ErrInconsistent, counted, c.successors)
 	}
