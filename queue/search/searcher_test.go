@@ -46,6 +46,13 @@ func (n *searchNode) Propose(ctx context.Context, c *command.Command) (command.R
 	return n.Node.Propose(ctx, c)
 }
 
+// Inspect may begin the machine's one transaction, so it must not run beside itself or a proposal.
+func (n *searchNode) Inspect(f func(*queue.Reader, *storage.Tx) error) error {
+	n.proposing.Lock()
+	defer n.proposing.Unlock()
+	return n.Node.Inspect(f)
+}
+
 func (n *searchNode) View(f func(tx *storage.Tx) error) error {
 	n.views++
 	return n.Node.View(f)
