@@ -98,8 +98,8 @@ func testSignatures(t *testing.T, s *site) {
 		"pogo_queue_list(string $queue, string $state, int $limit = 100, string $cursor = ''): string",
 		"pogo_queue_delete(string $queue, string $jobId): int",
 		"pogo_queue_clear(string $queue): string",
-		"pogo_queue_pause(string $queue, float $seconds = 0.0): string",
-		"pogo_queue_resume(string $queue): string",
+		"pogo_queue_pause(string $queue, float $seconds = 0.0, ?string $name = null): string",
+		"pogo_queue_resume(string $queue, ?string $name = null): string",
 		"pogo_queue_steps(string $queue, string $deliveryId): string",
 		"pogo_queue_step(string $queue, string $deliveryId, string $name, string $result = 'null', " +
 			"array $pushes = array (\n)): string",

@@ -34,6 +34,7 @@ func stillShop(t *testing.T) *site {
 	s.serve(t)
 
 	s.Run("queue", "pause", "paused")
+	s.Run("queue", "pause", "mail", "--name", "Wild")
 	s.Run("cron", "pause", "paused")
 	s.Run("cron", "run", "failing")
 	push := func(count int, queue string, options, payload plan) {
@@ -78,7 +79,7 @@ type details struct {
 
 // figures computes the overview's figures anew.
 func (d *details) figures() map[string]any {
-	sums := map[string]float64{"queues.paused_total": 0, "queues.limited_total": 0}
+	sums := map[string]float64{"queues.paused_total": 0, "queues.limited_total": 0, "queues.paused_names_total": 0}
 	add := func(path string, n uint64) { sums[path] += float64(n) }
 	oneIf := func(path string, is bool) {
 		if is {
@@ -95,6 +96,7 @@ func (d *details) figures() map[string]any {
 		add("jobs.completed", q.Completed)
 		add("queues.total", 1)
 		oneIf("queues.paused_total", q.Paused)
+		sums["queues.paused_names_total"] += float64(len(q.PausedNames))
 		oneIf("queues.limited_total", !q.Paused && q.WaitsFor != "")
 		if q.Queue == "limited" {
 			oldest = q.WaitingSince
@@ -184,7 +186,7 @@ func (s *site) awaitOverview(t *testing.T) (got map[string]any) {
 	t.Helper()
 	want := map[string]float64{
 		"jobs.ready": 8, "jobs.delayed": 6, "jobs.reserved": 1, "jobs.failed": 4, "jobs.completed": 5,
-		"queues.paused_total": 1, "queues.limited_total": 1, "nodes.total": 1,
+		"queues.paused_total": 1, "queues.limited_total": 1, "queues.paused_names_total": 1, "nodes.total": 1,
 		"schedules.total": 4, "schedules.paused": 1, "schedules.failing_total": 1,
 		"processes.total": 2, "processes.running": 1, "pages.requests": 9, "pages.failed": 2,
 	}

@@ -113,7 +113,7 @@ func testStatusShape(t *testing.T, s *site) {
 			}
 		}
 		for key, v := range doc.Queues[0] {
-			zero := slices.Contains([]any{float64(0), nil, false, ""}, v) ||
+			zero := slices.Contains([]any{float64(0), nil, false, ""}, v) || fmt.Sprint(v) == "[]" ||
 				fmt.Sprint(v) == "map[concurrency:0 group_concurrency:0 group_rate: rate:]"
 			if c[0] == "nowhere" && key != "queue" && !zero {
 				t.Errorf("%s of an unknown queue is %v", key, v)
