@@ -383,3 +383,25 @@ func TestSignalHandlersAreRefusedQuietly(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// A script may outlive a restore, after which the same leases are given out again.
+func TestALostResultHoldsBackOnlyTheAckOfItsOwnJob(t *testing.T) {
+	t.Parallel()
+	var connections atomic.Int32
+	path := lockNode(t, func(c rawConn) {
+		if connections.Add(1) == 1 {
+			c.expect(link.Report)
+			c.answer(1, `{"ok":true,"code":1}`)
+			c.expect(link.LockGet) // the node dies at this call
+			return
+		}
+		c.expect(link.Ack)
+		c.answer(1, "")
+	})
+
+	got := run(t, php(t, path, "-r", `pogo_queue_report('q', '1-1:7', ['result' => '1']); pogo_lock_get('n');
+		echo pogo_queue_ack('q', '1-1:7'), pogo_queue_ack('q', '2-5:7');`))
+	if got != "51" {
+		t.Error(got)
+	}
+}

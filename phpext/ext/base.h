@@ -90,7 +90,7 @@ typedef struct {
   uint64_t serial;   /* of the connection that has brought the attempt, or the next delivery */
   int64_t lags_until; /* a time of pogo_now_ms, after which the script waits for its ack; 0: none */
   struct {           /* see report.h */
-    HashTable *serials; /* by lease, that of the connection whose node has the result; NULL: none */
+    HashTable *serials; /* by delivery, that of the connection whose node has the result; NULL: none */
     pid_t pid;          /* the process that has reported them */
   } results;
   struct {           /* for a pool: the last task and its outcome, until the node has them */

@@ -34,15 +34,17 @@ static void note_result(const zend_string *id, const zval *answer) {
   }
 
   HashTable *serials = w->results.serials;
-  zend_ulong oldest;
+  zend_string *oldest;
   if (zend_hash_num_elements(serials) >= MAX_RESULTS) {
-    ZEND_HASH_FOREACH_NUM_KEY(serials, oldest) {
-      zend_hash_index_del(serials, oldest);
+    ZEND_HASH_FOREACH_STR_KEY(serials, oldest) {
+      zend_hash_del(serials, oldest);
       break;
     } ZEND_HASH_FOREACH_END();
   }
 
-  ZVAL_LONG(zend_hash_index_lookup(serials, pogo_lease_of(id)), (zend_long)POGO_G(link).serial);
+  zval serial; /* under the whole id, because a lease may come again after a restore */
+  ZVAL_LONG(&serial, (zend_long)POGO_G(link).serial);
+  zend_hash_str_update(serials, ZSTR_VAL(id), ZSTR_LEN(id), &serial);
 }
 
 bool pogo_result_is_lost(const zend_string *id) {
@@ -51,7 +53,7 @@ bool pogo_result_is_lost(const zend_string *id) {
     return false;
   }
 
-  const zval *noted = zend_hash_index_find(w->results.serials, pogo_lease_of(id));
+  const zval *noted = zend_hash_str_find(w->results.serials, ZSTR_VAL(id), ZSTR_LEN(id));
   if (!noted) {
     return false;
   }
