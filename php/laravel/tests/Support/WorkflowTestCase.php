@@ -11,9 +11,11 @@ use Pogod\Laravel\Node;
 /** Its jobs run in this process, through the worker of queue:work. */
 abstract class WorkflowTestCase extends OutboxTestCase
 {
+    /** The last job may go without having been ready, as a child that the node is about to cancel. */
     protected function work(): void
     {
-        while (Queue::size() > 0) {
+        $next = fn (): ?string => Queue::size() === 0 ? 'none' : ($this->jobs('ready', $this->queue) ? 'ready' : null);
+        while ($this->project->await('a job is ready, or none is left', $next) === 'ready') {
             $this->workOnce();
         }
     }
