@@ -295,7 +295,7 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 	l.unrun = len(slices.DeleteFunc(slices.Clone(l.pushed), hasBegun))
 	l.t.Logf("%s: %d jobs, %d attempts, %d of them ahead; %d processes killed, %d jobs failed, %d first tries unrun",
 		l.queue, len(l.pushed), len(began), ahead, l.kills, is.FailedTotal, l.unrun)
-	if ahead == 0 && l.release == "" {
+	if ahead == 0 {
 		harness.Errorf(l.t, "no job of queue %s has come from a tray", l.queue)
 	}
 	return found

@@ -128,8 +128,32 @@ func killInTrays(t *testing.T, queue string, kills int, r *rand.Rand, release st
 		}
 		l.strike(r)
 	}
+	if release != "" {
+		return l.unrunInRelease()
+	}
 	l.requireSound()
 	return l.unrun
+}
+
+// The release may leave the jobs of a killed supervisor reserved until their time-out. Those do not count against it.
+func (l *trayLoad) unrunInRelease() (unrun int) {
+	n := l.nodes[0]
+	harness.Eventually(l.t, "no job is ready", func() bool { return n.Figures(l.queue).Pending == 0 })
+	until := time.Now().Add(3 * time.Second)
+	for is := n.Figures(l.queue); is.Waiting() > 0 && time.Now().Before(until); is = n.Figures(l.queue) {
+		time.Sleep(harness.LookPause)
+	}
+
+	began := map[string]bool{}
+	for _, note := range l.noted("began") {
+		began[note.Job] = true
+	}
+	for _, id := range l.pushed {
+		if !began[id] && l.hasFailed(id) {
+			unrun++
+		}
+	}
+	return unrun
 }
 
 func TestASlowJobKeepsNoOtherInItsTray(t *testing.T) {
