@@ -41,12 +41,17 @@ func (q *queueState) replacePayload(
 		return command.Result{}, err
 	}
 	own := *r.options
-	own.Name, own.Tags, own.Expires = o.Name, o.Tags, o.Expires
+	own.Name = o.Name
+	own.Tags = o.Tags
+	own.Expires = o.Expires
 	if o.Expires > 0 { // a job's counts from its id
 		age := min(max(env.Now-r.ID.Millis, 0), (command.MaxTime - o.Expires).Milliseconds())
 		own.Expires += time.Duration(age) * time.Millisecond
 	}
-	r.Payload, r.PushedBy, r.options = c.Payload, c.Origin, &own
+
+	r.Payload = c.Payload
+	r.PushedBy = c.Origin
+	r.options = &own
 	q.gauges.Bytes += uint64(added)
 	q.counters.Replaced++
 

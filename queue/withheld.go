@@ -31,7 +31,8 @@ func (q *queueState) mayRun(env *Env, j *Job) (_ bool, err error) {
 	if j.hasExpired(q.timeline, env.Now) {
 		return false, nil
 	}
-	if j.isWithheld = q.pauses.Has(j.Name()); !j.isWithheld {
+	j.isWithheld = q.pauses.Has(j.Name())
+	if !j.isWithheld {
 		j.isWithheld, err = q.withholds(env, j)
 	}
 	return !j.isWithheld, err

@@ -5,8 +5,6 @@ import (
 	"io"
 	"time"
 
-	"pogod/server/doctor"
-
 	"pogod/cron"
 	"pogod/cron/scheduled"
 	"pogod/internal/clock"
@@ -16,6 +14,7 @@ import (
 	"pogod/raftfsm/lastbackup"
 	"pogod/server/api"
 	"pogod/server/call"
+	"pogod/server/doctor"
 	"pogod/server/history"
 	"pogod/server/node/restorepause"
 	"pogod/server/subjects"

@@ -113,20 +113,14 @@ func noteStillPaused(ctx context.Context, q *ask.Question, in string) {
 
 	for _, p := range pausesOf(queues) {
 		fmt.Fprintf(q.Stderr, "%s stay paused: \"%s\" ends that\n",
-			jobsNamed(p.Name, p.queue), resumeLine(p.queue, p.Name))
+			jobsNamed(p.Name, p.Queue), resumeLine(p.Queue, p.Name))
 	}
 }
 
-// namePause is the pause of a name, with its queue.
-type namePause struct {
-	queuejson.PausedName
-	queue string
-}
-
-func pausesOf(queues []api.Queue) (all []namePause) {
+func pausesOf(queues []api.Queue) (all []api.NamePause) {
 	for i := range queues {
 		for _, p := range queues[i].PausedNames {
-			all = append(all, namePause{p, queues[i].Queue})
+			all = append(all, api.NamePause{Queue: queues[i].Queue, PausedName: p})
 		}
 	}
 	return all
@@ -134,15 +128,15 @@ func pausesOf(queues []api.Queue) (all []namePause) {
 
 // printNamePauses prints a table after an empty line, if any name is paused.
 func printNamePauses(w io.Writer, queues []api.Queue, now time.Time, p view.Paint) {
-	list := view.Columns[namePause]{Of: pausesOf(queues)}
+	list := view.Columns[api.NamePause]{Of: pausesOf(queues)}
 	if len(list.Of) == 0 {
 		return
 	}
 
-	list.Add("PAUSED NAME", func(n *namePause) view.Cell { return view.Styled(terminal.Line(n.Name), view.Yellow) })
-	list.Add("QUEUE", func(n *namePause) view.Cell { return view.Plain(n.queue) })
-	list.Add(">DELAYED", func(n *namePause) view.Cell { return view.Count(n.Jobs, "") })
-	list.Add("ENDS", func(n *namePause) view.Cell { return view.Plain(endOfPause(n.Until, now)) })
+	list.Add("PAUSED NAME", func(n *api.NamePause) view.Cell { return view.Styled(terminal.Line(n.Name), view.Yellow) })
+	list.Add("QUEUE", func(n *api.NamePause) view.Cell { return view.Plain(n.Queue) })
+	list.Add(">DELAYED", func(n *api.NamePause) view.Cell { return view.Count(n.Jobs, "") })
+	list.Add("ENDS", func(n *api.NamePause) view.Cell { return view.Plain(endOfPause(n.Until, now)) })
 	fmt.Fprintln(w)
 	list.Print(w, p)
 }

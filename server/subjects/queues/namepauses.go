@@ -1,6 +1,7 @@
 package queues
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -23,9 +24,7 @@ func (s *subject) ofNamePauses(queues []api.Queue, now time.Time) (all []subject
 		for _, pause := range q.PausedNames {
 			p, key := ofNamePause(q.Queue, pause), pausedName{q.Queue, pause.Name}
 			if pause.Jobs > 0 {
-				if p.Since = before[key]; p.Since.IsZero() {
-					p.Since = now
-				}
+				p.Since = cmp.Or(before[key], now)
 				since[key] = p.Since
 				if now.Sub(p.Since) > forgottenAfter {
 					p.Level = api.Warning
