@@ -118,10 +118,16 @@ func (s *State) apply(env *Env, c *command.Command) (command.Result, error) {
 		return s.purgeFailed(env, q)
 
 	case command.PromoteMany:
+		if has, err := s.hasChanged(env, q, c); has || err != nil {
+			return changed, err
+		}
 		return q.promoteMany(env, c)
 	case command.Clear:
 		return q.clear(env, c)
 	case command.Delete: // not a completed job: the caller must learn that it is too late to cancel
+		if has, err := s.hasChanged(env, q, c); has || err != nil {
+			return changed, err
+		}
 		return s.deleteOne(env, q, c, IsReady, IsDelayed, IsReserved, IsFailed)
 	case command.DeleteMany:
 		return s.deleteMany(env, q, c)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"math"
+	"slices"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
@@ -97,17 +98,18 @@ func StateBits(states ...JobState) (bits uint64) {
 	return bits
 }
 
-// deleteMany deletes the listed jobs that are in one of the command's states. Next is how many ids
-// it has handled: large jobs make it stop early.
+// deleteMany deletes the listed jobs that are in one of the command's states. With To, it spares those whose payloads
+// came after that counter. Next is how many ids it has handled: large jobs make it stop early.
 func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
 	var read storage.Sequence
+	takes := func(j *Job) bool { return c.States&StateBits(j.State) != 0 && (c.To == 0 || j.replacedAt <= c.To) }
 	err := tagged.Each(c.Items, func(text []byte) error {
 		if a.Spent() {
 			return nil
 		}
 		id, _ := command.ParseJobID(string(text)) // an invalid id matches no job
-		one, err := s.deleteIn(a, q, id, c.States, &read)
+		one, err := s.deleteIn(a, q, id, takes, &read)
 		all.Count += one.Count
 		all.Next++
 		return err
@@ -117,16 +119,17 @@ func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command
 
 // deleteOne is deleteIn for the job of a command.
 func (s *State) deleteOne(env *Env, q *queueState, c *command.Command, states ...JobState) (command.Result, error) {
-	return s.deleteIn(env.allow(1), q, c.Job, StateBits(states...), &storage.Sequence{})
+	takes := func(j *Job) bool { return slices.Contains(states, j.State) }
+	return s.deleteIn(env.allow(1), q, c.Job, takes, &storage.Sequence{})
 }
 
-// deleteIn deletes a job if it is in one of the states. Otherwise the count is 0. A running job is
+// deleteIn deletes a job if takes says so. Otherwise the count is 0. A running job is
 // asked to stop, and is deleted when its attempt ends.
 func (s *State) deleteIn(
-	a *allowance, q *queueState, id command.JobID, states uint64, read *storage.Sequence,
+	a *allowance, q *queueState, id command.JobID, takes func(*Job) bool, read *storage.Sequence,
 ) (command.Result, error) {
 	r, err := s.lookUp(a.env.Tx, q, id)
-	if err != nil || r.Job == nil || states&StateBits(r.State) == 0 {
+	if err != nil || r.Job == nil || !takes(r.Job) {
 		return command.Result{Code: command.Accepted}, err
 	}
 	a.take(r.Job)

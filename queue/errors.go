@@ -72,6 +72,8 @@ var (
 	ErrOutboxLimit = errors.New("there is no room for another outbox or receipt")
 	// ErrNoOutbox is returned for the removal of an outbox that does not exist.
 	ErrNoOutbox = errors.New("there is no outbox with this name")
+	// ErrChanged is returned for a job that no longer has the version which a call has named. Code 7.
+	ErrChanged = errors.New("it has changed since it was shown, so nothing was done")
 	// ErrNoJob is returned for a job that does not exist.
 	ErrNoJob = errors.New("there is no job with this id: " +
 		"it is done or deleted, it was retried with another id, or it never existed")

@@ -94,6 +94,7 @@ type Job struct {
 	order         uint64           // its place in line before it was reserved
 	keptPlace     uint64           // the place to which it returns after its delay; 0: it joins the end
 	delayedAt     uint64           // the counter when its delay began, if cluster time lagged then
+	replacedAt    uint64           // the counter when a push last replaced its payload; 0: none has
 	delayEndedAt  int64            // unix milliseconds; 0: it had no delay, or that ended before the rule DelayEndsKept
 	expiryShift   int64            // milliseconds by which leaps have moved its stored expiry
 	acceptedOffer uint64           // the lease that its Accept or Ack has named, see also hasOutlived; 0: not remote

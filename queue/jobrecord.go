@@ -72,6 +72,7 @@ const (
 
 	jobPredecessorMillis = 54
 	jobPredecessorSeq    = 55
+	jobReplacedAt        = 56
 )
 
 // encode returns the stored form, with space for the seal. The payload is copied.
@@ -152,7 +153,8 @@ func (j *Job) encode() []byte {
 	b = tagged.Bool(b, jobRecalled, j.recalled)
 
 	b = tagged.Uint(b, jobPredecessorMillis, uint64(j.Predecessor.Millis))
-	return tagged.Uint(b, jobPredecessorSeq, j.Predecessor.Seq)
+	b = tagged.Uint(b, jobPredecessorSeq, j.Predecessor.Seq)
+	return tagged.Uint(b, jobReplacedAt, j.replacedAt)
 }
 
 // spareJobs holds empty Jobs for reuse. A Job is larger than most payloads, and each reservation needs one.
@@ -287,6 +289,8 @@ func decodeJob(b []byte) (j *Job, queue uint64, err error) {
 			j.Predecessor.Millis = int64(r.Uint())
 		case jobPredecessorSeq:
 			j.Predecessor.Seq = r.Uint()
+		case jobReplacedAt:
+			j.replacedAt = r.Uint()
 		default:
 			r.Unknown(tag)
 		}

@@ -45,6 +45,7 @@ type modelJob struct {
 	id, first               command.JobID // first: of its chain of retries
 	queue                   *modelQueue
 	payload                 string
+	replacements            int // of its payload
 	attempts, interruptions uint64
 	crashes                 uint64 // of its PHP process
 	reason, output          string
@@ -172,6 +173,8 @@ type observed struct {
 	next   uint64 // where to go on
 	to     uint64 // and how far
 
+	seen *modelSight // how the command's sender has seen its job
+
 	override modelOverride // what the payload of a SetLimits says
 
 	successor func(*modelJob) uint64 // the number that a Tick has given to the retry of a child
@@ -262,6 +265,9 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	if q == nil {
 		return command.Result{Code: command.UnknownQueue}
 	}
+	if c.Op != command.Signal && c.Version != "" && slices.Contains(m.jobs, o.seen.job) && o.seen.isOutdated() {
+		return command.Result{Code: command.Unmet, Changed: true}
+	}
 	switch c.Op {
 	case command.RetryFailed:
 		return m.retry(q, c, o)
@@ -276,7 +282,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	case command.PushChildren:
 		return m.pushChildren(q, c, o)
 	case command.Signal:
-		return m.signal(q, c)
+		return m.signal(q, c, o)
 	case command.ForgetFailed:
 		if j := m.failed(q, c.Job); j != nil {
 			m.rationed.take(j)
@@ -300,7 +306,7 @@ func (m *model) apply(c *command.Command, o observed) command.Result {
 	case command.Delete:
 		return m.deleteJob(q, c)
 	case command.DeleteMany:
-		return m.deleteMany(q, c)
+		return m.deleteMany(q, c, o)
 	case command.PromoteMany, command.RetryMany:
 		return m.moveListed(q, c, o)
 	case command.RetryAll:

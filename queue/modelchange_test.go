@@ -70,7 +70,7 @@ func (m *model) discard(j *modelJob) {
 	m.drop(j)
 }
 
-func (m *model) deleteMany(q *modelQueue, c *command.Command) command.Result {
+func (m *model) deleteMany(q *modelQueue, c *command.Command, o observed) command.Result {
 	r, a := command.Result{Code: command.Accepted}, m.ration()
 	for _, id := range itemsOf(c) {
 		if a.spent() {
@@ -78,7 +78,8 @@ func (m *model) deleteMany(q *modelQueue, c *command.Command) command.Result {
 		}
 		r.Next++
 		for _, j := range slices.Clone(m.jobs) {
-			if j.queue == q && j.id.String() == id && c.States&(1<<j.place) != 0 && a.take(j) {
+			isSpared := c.To > 0 && o.seen.job.replacements > o.seen.replacements
+			if j.queue == q && j.id.String() == id && c.States&(1<<j.place) != 0 && !isSpared && a.take(j) {
 				m.discard(j)
 				r.Count++
 			}

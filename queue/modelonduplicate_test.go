@@ -40,6 +40,7 @@ func (m *model) replace(j *modelJob, c *command.Command, o command.Options, how 
 	}
 
 	q.replacements++
+	j.replacements++
 	j.payload, j.origin = string(c.Payload), c.Origin
 	j.options.Name, j.options.Tags = o.Name, o.Tags
 	if j.options.Expires = o.Expires; o.Expires > 0 {

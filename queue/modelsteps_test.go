@@ -217,6 +217,9 @@ func (m *model) pushFor(parent *modelJob, pushes []command.Command, next uint64)
 		if !r.Duplicate && (!r.Replaced || goesLast) {
 			next += uint64(push.Jobs())
 		}
+		if r.Replaced { // so does its new version
+			next++
+		}
 
 		for n := range uint64(push.Jobs()) {
 			id := r.Job
@@ -325,7 +328,7 @@ func (m *model) receiver(q *modelQueue, c *command.Command) *modelJob {
 	return last
 }
 
-func (m *model) signal(q *modelQueue, c *command.Command) command.Result {
+func (m *model) signal(q *modelQueue, c *command.Command, o observed) command.Result {
 	j, signal := m.receiver(q, c), stepOf(c)
 	if j == nil || !signal.hasValidName() || len(c.Payload) == 0 {
 		return command.Result{Code: command.Failure}
@@ -339,6 +342,8 @@ func (m *model) signal(q *modelQueue, c *command.Command) command.Result {
 		return command.Result{Code: command.Unmet}
 	case j.place == isCompleted || j.stopping && !j.recalled:
 		return command.Result{Code: command.Failure}
+	case c.Version != "" && o.seen.isOutdated():
+		return command.Result{Code: command.Unmet, Changed: true}
 	case wait != nil:
 		*signal = *wait
 	}

@@ -51,6 +51,7 @@ func (q *queueState) replacePayload(
 
 	r.Payload = c.Payload
 	r.PushedBy = c.Origin
+	r.replacedAt = env.next()
 	r.options = &own
 	q.gauges.Bytes += uint64(added)
 	q.counters.Replaced++

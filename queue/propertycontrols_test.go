@@ -45,7 +45,7 @@ func (p *pair) controlActions() map[string]func(*rapid.T) {
 	}
 	return map[string]func(*rapid.T){
 		"name": p.pauseName, "named": p.pushNamed, "duplicate": p.pushDuplicate, "succeed": p.succeed,
-		"offered": p.pauseOffer,
+		"offered": p.pauseOffer, "as seen": p.changeAsSeen,
 	}
 }
 

@@ -26,6 +26,8 @@ func (s *State) signal(env *Env, q *queueState, c *command.Command) (command.Res
 		return command.Result{Code: command.Accepted, Duplicate: true, Job: r.ID}, nil
 	case r.State == IsCompleted || r.Stopping && !r.recalled:
 		return failure(command.Failure)
+	case r.HasChanged(c.Version):
+		return changed, nil
 	}
 
 	step := Step{StepKey: key}

@@ -83,7 +83,9 @@ func (c apiCaller) send(n *harness.Node, request string) apiAnswer {
 
 // withoutNewOptions gives an error that lists a body's members the words of the release.
 var withoutNewOptions = strings.NewReplacer(", release (optional)", "", ", renews (optional)", "",
-	`empty, or {"time_out_waits":true}`, "empty or {}: this request has no options")
+	`empty, or an object such as {"time_out_waits":true}, which may have "version"`,
+	"empty or {}: this request has no options",
+	`"value", "base64" and "version"`, `"value" and "base64"`)
 
 // keeps says whether an answer has the status and the members of an earlier one. An error also keeps their values.
 // The release notes name the one member that is gone.

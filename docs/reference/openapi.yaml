@@ -3139,6 +3139,10 @@ paths:
       description: That cancels its children that have not ended, and theirs. Those of a failed job go on.
       operationId: deleteJob
       parameters:
+        - description: That of the job when it was read. The request gets 409 if the job has another.
+          in: query
+          name: version
+          schema: {type: string}
         - {$ref: '#/components/parameters/pretty'}
       requestBody: {$ref: '#/components/requestBodies/Empty'}
       responses:
@@ -3147,9 +3151,11 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Removed'}
           description: Done.
+        "400": {$ref: '#/components/responses/BadRequest'}
         "401": {$ref: '#/components/responses/Unauthorized'}
         "403": {$ref: '#/components/responses/Forbidden'}
         "404": {$ref: '#/components/responses/NotFound'}
+        "409": {$ref: '#/components/responses/Conflict'}
         "503": {$ref: '#/components/responses/Unavailable'}
         "504": {$ref: '#/components/responses/OutcomeUnknown'}
         default: {$ref: '#/components/responses/Problem'}
@@ -5160,6 +5166,7 @@ components:
       additionalProperties: false
       properties:
         time_out_waits: {description: a job that waits for a signal goes on without it, type: boolean}
+        version: {description: the request gets 409 if the job has another, type: string}
       type: object
     Empty:
       description: No options. The body may be left out. With a token, so may its Content-Type.
@@ -5386,11 +5393,12 @@ components:
           description: Those of its attempts that crashed or were interrupted. They do not count against max_attempts.
           format: int64
           type: integer
+        version: {description: 'stands for its state, its wait and its payload', type: string}
         waits_for:
           description: why a job that is due may not start. It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With name_pause or predecessor, the job counts as delayed, and has no due_at.
           type: string
         worker: {description: 'that runs it, as in a job', type: string}
-      required: [id, queue, state, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at, ended_at, stopped, original_id, attempts, max_attempts, reason, stopping, worker, group, waits_for, step_count, awaits]
+      required: [id, queue, state, version, name, tags, priority, payload, payload_bytes, pushed_at, due_at, reserved_at, ended_at, stopped, original_id, attempts, max_attempts, reason, stopping, worker, group, waits_for, step_count, awaits]
       type: object
     FoundJobs:
       properties:
@@ -5696,11 +5704,12 @@ components:
           type: integer
         unique_for: {description: seconds, type: number}
         unique_key: {type: string}
+        version: {description: 'stands for its state, its wait and its payload', type: string}
         waits_for:
           description: why a ready job may not start. It is pause, name_pause, predecessor, hold, concurrency, rate, group_hold, group_concurrency, group_rate, or "". With name_pause or predecessor, the job counts as delayed, and has no due_at.
           type: string
         worker: {description: 'that runs it; remote/NAME, or offer/... until one accepts', type: string}
-      required: [id, queue, name, group, state, waits_for, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping, stopped, ended_at, original_id, payload_bytes, origin, step_count, awaits, priority, tags, reason, output, history]
+      required: [id, queue, name, group, state, version, waits_for, payload, pushed_at, attempts, due_at, reserved_at, worker, reserved_by, stopping, stopped, ended_at, original_id, payload_bytes, origin, step_count, awaits, priority, tags, reason, output, history]
       type: object
     JobChange:
       additionalProperties: false
@@ -5873,7 +5882,8 @@ components:
         steps:
           items: {$ref: '#/components/schemas/Step'}
           type: array
-      required: [id, state, payload, steps]
+        version: {type: string}
+      required: [id, state, version, payload, steps]
       type: object
     JobTimes:
       properties:
@@ -8115,6 +8125,7 @@ components:
         value:
           description: true if it is null or left out
           type: [object, array, string, number, boolean, "null"]
+        version: {description: the request gets 409 if the job has another, type: string}
       required: [name]
       type: object
     Signalled:

@@ -54,6 +54,7 @@ const (
 	tagSparesWaits = 42
 	tagRenews      = 43
 	tagLock        = 44
+	tagVersion     = 45
 )
 
 // tagsOf returns the tags of well-formed fields.
@@ -125,6 +126,7 @@ func (c *Command) Append(b []byte) ([]byte, error) {
 	b = tagged.Bool(b, tagSparesWaits, c.SparesWaits)
 	b = tagged.Bool(b, tagRenews, c.Renews)
 	b = tagged.Bytes(b, tagLock, c.Lock)
+	b = tagged.Bytes(b, tagVersion, c.Version)
 
 	may := &known[c.Op]
 	if may.name == "" || tagsOf(b[at:])&^may.fields != 0 || c.Job.Millis < 0 ||
@@ -205,7 +207,7 @@ func (o Op) admits(tag uint64, r *tagged.Reader) error {
 
 // texts are the tags of the fields that are bytes; the others are numbers.
 var texts = bits(tagQueue, tagPayload, tagReason, tagNode, tagWorker, tagHash, tagDefinitions, tagOutput,
-	tagTag, tagText, tagKey, tagStep, tagOutbox, tagAfter, tagProgress, tagResult)
+	tagTag, tagText, tagKey, tagStep, tagOutbox, tagAfter, tagProgress, tagResult, tagVersion)
 
 // greatest is the greatest value of a number, by its tag.
 var greatest = func() (most [64]uint64) {
@@ -312,6 +314,8 @@ func (c *Command) set(tag uint64, r *tagged.Reader) {
 		c.Progress = string(r.Bytes())
 	case tagResult:
 		c.Result = r.Bytes()
+	case tagVersion:
+		c.Version = string(r.Bytes())
 	}
 }
 

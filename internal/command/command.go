@@ -85,7 +85,7 @@ type Command struct {
 	Backend     uint64 // Count: calls that failed with code 5
 	Output      string // what the attempt printed last
 	From        uint64 // Clear, RetryAll: Result.Next of the last command; schedules: the slot, unix milliseconds
-	To          uint64 // RetryAll: Result.To of the first command, 0 in that one; Fire, Skip: the next slot
+	To          uint64 // RetryAll: Result.To of the first command; Fire, Skip: the next slot; DeleteMany: a counter
 	Time        int64  // cluster time, unix milliseconds
 	Options     []byte // Options.Encode; aliases the entry when decoded
 	Items       []byte // a tagged list. PushMany: payloads; ReportTasks: changes; others: ids. Aliases the entry
@@ -102,6 +102,7 @@ type Command struct {
 	Progress    string // JSON that a job has reported; "": it stays
 	Result      []byte // Ack: JSON. Aliases the entry
 	Lock        []byte // Push: JobLock.Encode. Aliases the entry
+	Version     string // Delete, PromoteMany, Signal: the queue.Job.Version that Job must have
 	FromStart   bool   // a retry forgets the steps of its job
 	SparesWaits bool   // PromoteMany: a job that waits for a signal stays
 	Renews      bool   // Accept, Touch, and an Ack that accepts: a job without a time-out gets a short lease

@@ -51,7 +51,7 @@
 //	WaitFor         queue, job, lease, step, delay, output  likewise, but a signal of that name ends it
 //	AwaitChildren   queue, job, lease, step, delay, output  likewise, but the end of that step's last child does
 //	PushChildren    queue, job, lease, step, items, pushes  pushes all children of a step or none; items are their keys
-//	Signal          queue, job or key, step, payload, origin  key is the job's unique key
+//	Signal          queue, job or key, step, payload, origin, version  key is the job's unique key
 //	SweepOutbox     outbox, worker, payload  that sweeper has the outbox for a while; payload is its report
 //	ForgetReceipts  outbox, to             those up to that place, and a new round begins
 //	RemoveOutbox    outbox                 with its receipts; answers whether more is left
@@ -65,13 +65,13 @@
 //	Postpone        queue, job, lease, delay, output, holds  back to its place, with no attempt spent
 //	SetLimits       queue, payload, delay  payload is a queue.Override, and delay how long it lasts; 0 ends it
 //	Clear           queue, from            deletes waiting jobs; answers where to resume
-//	Delete          queue, job             a running job is asked to stop
-//	DeleteMany      queue, items, states   deletes the listed jobs that are in one of the states
+//	Delete          queue, job, version    a running job is asked to stop
+//	DeleteMany      queue, items, states, to  deletes the listed jobs in those states, unless replaced after to
 //	RetryAll        queue, reason, tag, text, delay, from, to  reads up to 1,000 failed jobs; answers where to resume
 //	RetryMany       queue, items, from start  retries the listed jobs that are failed
 //	Rerun           queue, job             retries a completed job whose payload was kept whole
 //	Correct         queue, job, payload, from start  retries a failed or completed job with that payload
-//	PromoteMany     queue, items, spares waits  makes the listed jobs ready that are delayed
+//	PromoteMany     queue, items, spares waits, job, version  makes the listed jobs ready that are delayed
 //	RemoveQueue     queue                  only if it has no jobs and no configuration declares it
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number

@@ -175,11 +175,15 @@ var renewing = []Command{
 	{Op: AcceptAhead, Key: "high/low", Count: 64, Worker: "pod", Delay: 5000, Renews: true},
 }
 
-// controlling holds a pause by name, and a push that replaces a job.
+// controlling holds a pause by name, a push that replaces a job, and changes of what was seen.
 var controlling = []Command{
 	{Op: Pause, Text: "Invoice"},
 	{Op: Resume, Text: "Invoice"},
 	{Op: Push, Options: (&Options{UniqueKey: "u", OnDuplicate: Debounce}).Encode()},
+	{Op: Delete, Version: "0.ready"},
+	{Op: Signal, Version: "0.ready"},
+	{Op: PromoteMany, Job: JobID{1, 2}, Version: "7.delayed"},
+	{Op: DeleteMany, To: 7},
 }
 
 // samples have each field of each command.
@@ -249,6 +253,7 @@ func encodings(t testing.TB) (names []string, encoded [][]byte) {
 	}))
 	add("Result with flags", AppendResult(nil, Result{Duplicate: true, Running: true}))
 	add("Result of a replacing push", AppendResult(nil, Result{Replaced: true}))
+	add("Result for a changed job", AppendResult(nil, Result{Code: Unmet, Changed: true}))
 	add("Result minimal", AppendResult(nil, Result{}))
 	return names, encoded
 }
@@ -352,7 +357,7 @@ func clearField(c *Command, tag uint64) {
 		tagOrigin: "Origin", tagEach: "Each", tagKey: "Key", tagFlags: "Flags", tagHolds: "Holds",
 		tagStep: "Step", tagPushes: "Pushes", tagFromStart: "FromStart", tagOutbox: "Outbox", tagAfter: "After",
 		tagProgress: "Progress", tagResult: "Result", tagSparesWaits: "SparesWaits", tagRenews: "Renews",
-		tagLock: "Lock",
+		tagLock: "Lock", tagVersion: "Version",
 	}
 	switch tag {
 	case tagMillis:

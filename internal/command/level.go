@@ -173,9 +173,11 @@ var levels = []Features{
 	},
 	{
 		Commands: map[Op]Set{
-			PromoteMany: bits(tagSparesWaits), Accept: bits(tagRenews), Ack: bits(tagRenews), Touch: bits(tagRenews),
+			Accept: bits(tagRenews), Ack: bits(tagRenews), Touch: bits(tagRenews),
 			Push: bits(tagLock), Read: bits(tagCount), Pause: bits(tagText), Resume: bits(tagText),
 			AcceptAhead: bits(tagKey, tagCount, tagWorker, tagDelay, tagRenews),
+			PromoteMany: bits(tagSparesWaits, tagMillis, tagSeq, tagVersion),
+			Delete:      bits(tagVersion), Signal: bits(tagVersion), DeleteMany: bits(tagTo),
 		},
 		Options:    bits(optionFailureNotice, optionOnDuplicate),
 		PeerFrames: span(35, 35),
@@ -368,6 +370,9 @@ func (f *Features) HasFailureNotices() bool { return f.Options.Has(optionFailure
 
 // SparesWaits reports whether a PromoteMany can pass over the jobs that wait for a signal.
 func (f *Features) SparesWaits() bool { return f.Commands[PromoteMany].Has(tagSparesWaits) }
+
+// ChecksVersions reports whether a command can spare a job that has changed since its sender saw it.
+func (f *Features) ChecksVersions() bool { return f.Commands[Delete].Has(tagVersion) }
 
 // RenewsLeases reports whether a remote worker can ask for a short lease.
 func (f *Features) RenewsLeases() bool { return f.Commands[Accept].Has(tagRenews) }

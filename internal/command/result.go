@@ -27,6 +27,7 @@ type Result struct {
 	Code      Code
 	Duplicate bool   // nothing was added. A push, a retry of one job: Job is the job that has the key
 	Replaced  bool   // Push: nothing was added, and Job has its payload now
+	Changed   bool   // nothing was done, because the job has another Version
 	Running   bool   // Delete: the job runs, and was asked to stop
 	Job       JobID  // Push, a retry of one job: the new job; PushMany: the first, and the next numbers follow
 	Session   uint64 // OpenSession: the session's id
@@ -78,6 +79,7 @@ func AppendResult(b []byte, r Result) []byte {
 	b = tagged.Bool(b, 9, r.Duplicate)
 	b = tagged.Bool(b, 10, r.Running)
 	b = tagged.Bool(b, 11, r.Replaced)
+	b = tagged.Bool(b, 12, r.Changed)
 	b[at-1] = byte(len(b) - at)
 	return b
 }
@@ -114,6 +116,8 @@ func DecodeResult(b []byte) (r Result, rest []byte, err error) {
 			r.Running = t.Uint() == 1
 		case 11:
 			r.Replaced = t.Uint() == 1
+		case 12:
+			r.Changed = t.Uint() == 1
 		default:
 			t.Unknown(tag)
 		}

@@ -23,7 +23,7 @@ func Code(err error) command.Code {
 		return command.UnknownQueue
 	case errors.Is(err, queue.ErrSignalLate), errors.Is(err, queue.ErrLookAgain), errors.Is(err, queue.ErrTooDeep),
 		errors.Is(err, queue.ErrChildIsDuplicate), errors.Is(err, queue.ErrChildIsBlocked),
-		errors.Is(err, queue.ErrNoChildren), errors.Is(err, queue.ErrLacksLock):
+		errors.Is(err, queue.ErrNoChildren), errors.Is(err, queue.ErrLacksLock), errors.Is(err, queue.ErrChanged):
 		return command.Unmet
 	}
 	return command.Failure

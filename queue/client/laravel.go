@@ -199,7 +199,7 @@ func (l *Laravel) delete(
 				}
 			}
 			for listed := range slices.Chunk(ids, listedAtOnce) {
-				deleted, err := l.operator.DeleteThese(ctx, q.Name, queue.StateBits(queue.IsFailed), listed)
+				deleted, err := l.operator.DeleteThese(ctx, q.Name, queue.StateBits(queue.IsFailed), queue.Mark{}, listed)
 				n += deleted
 				if isLate = l.Clock.Mono() >= until; isLate || err != nil {
 					return false, err

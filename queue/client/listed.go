@@ -43,6 +43,26 @@ func (o *Operator) RunOrTimeOut(ctx context.Context, name string, ids []command.
 	return n, err
 }
 
+// RunVersion is RunNow for one job, or RunOrTimeOut. It fails with ErrChanged if a version is given, and the job has
+// another.
+func (o *Operator) RunVersion(ctx context.Context, name, id, version string, timesOut bool) (n uint64, err error) {
+	job, _ := command.ParseJobID(id) // an invalid id matches no job
+	cmd := command.Command{Op: command.PromoteMany, Queue: name, Job: job, SparesWaits: !timesOut}
+	if err := o.replica.expect(ctx, &cmd, version); err != nil {
+		return 0, err
+	}
+
+	switch ids := []command.JobID{job}; {
+	case cmd.Version != "":
+		n, _, err = o.proposeListed(ctx, cmd, ids)
+		return n, err
+	case timesOut:
+		return o.RunOrTimeOut(ctx, name, ids)
+	default:
+		return o.RunNow(ctx, name, ids)
+	}
+}
+
 // withoutWaits returns those of the jobs that are delayed, and wait for no signal.
 func (o *Operator) withoutWaits(
 	ctx context.Context, name string, ids []command.JobID,
@@ -59,7 +79,7 @@ func (o *Operator) withoutWaits(
 			}
 			return err
 		})
-		if err != nil && !errors.Is(err, queue.ErrUnknownJob) {
+		if err != nil && !errors.Is(err, queue.ErrNoJob) {
 			return nil, err
 		}
 	}
@@ -100,12 +120,16 @@ func (o *Operator) proposeListed(
 	return n, skipped, nil
 }
 
-// DeleteThese deletes the listed jobs that are in one of the states, which come from queue.StateBits. It returns how
-// many, also with an error.
+// DeleteThese deletes the listed jobs that are in one of the states, which come from queue.StateBits. A job stays
+// whose payload was replaced after seen, unless that is zero. It returns how many, also with an error.
 func (o *Operator) DeleteThese(
-	ctx context.Context, name string, states uint64, ids []command.JobID,
+	ctx context.Context, name string, states uint64, seen queue.Mark, ids []command.JobID,
 ) (n uint64, err error) {
-	n, _, err = o.proposeListed(ctx, command.Command{Op: command.DeleteMany, Queue: name, States: states}, ids)
+	cmd := command.Command{Op: command.DeleteMany, Queue: name, States: states}
+	if o.replica.Features().ChecksVersions() { // below that level, no push replaces
+		cmd.To = seen.Counter
+	}
+	n, _, err = o.proposeListed(ctx, cmd, ids)
 	return n, err
 }
 

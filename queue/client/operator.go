@@ -115,7 +115,7 @@ func (o *Operator) RetryAll(ctx context.Context, name string, f queue.Filter) (n
 // retryListed is RetryAll for a filter that its command cannot carry. This node searches, and the log gets the ids.
 func (o *Operator) retryListed(ctx context.Context, name string, f queue.Filter) (n uint64, err error) {
 	failed := []search.Selection{{State: queue.IsFailed, Filter: f, Now: clock.System().Now()}}
-	err = o.lister.EachPage(ctx, name, failed, func(ids []command.JobID) error {
+	err = o.lister.EachPage(ctx, name, failed, func(ids []command.JobID, _ queue.Mark) error {
 		ids, err := search.WithoutHandled(o.replica, name, ids)
 		if err != nil {
 			return err
@@ -157,8 +157,18 @@ func (o *Operator) repeatWhile(
 // Delete deletes one job that waits or has failed. A running job is asked to stop and is not
 // retried; running is then true. It fails with ErrUnknownQueue, ErrNoJob, or an error of Proposer.
 func (o *Operator) Delete(ctx context.Context, name, id string) (running bool, err error) {
+	return o.DeleteVersion(ctx, name, id, "")
+}
+
+// DeleteVersion is Delete, but fails with ErrChanged if a version is given, and the job has another.
+func (o *Operator) DeleteVersion(ctx context.Context, name, id, version string) (running bool, err error) {
 	job, _ := command.ParseJobID(id) // an invalid id matches no job
-	r, err := o.replica.operateOnJob(ctx, &command.Command{Op: command.Delete, Queue: name, Job: job})
+	cmd := &command.Command{Op: command.Delete, Queue: name, Job: job}
+	if err := o.replica.expect(ctx, cmd, version); err != nil {
+		return false, err
+	}
+
+	r, err := o.replica.operateOnJob(ctx, cmd)
 	if err == nil && r.Count == 0 {
 		err = queue.ErrNoJob
 	}
@@ -167,7 +177,8 @@ func (o *Operator) Delete(ctx context.Context, name, id string) (running bool, e
 
 // DeleteThose deletes the selected jobs as Delete does. It returns how many, also with an error.
 // Only this node searches, and the log gets the ids. A job that has left the selected states by
-// then stays, and so do those that are pushed meanwhile. One that runs meanwhile may stay. Errors as with Pause.
+// then stays, and so do those that are pushed or replaced meanwhile. One that runs meanwhile may stay. Errors as with
+// Pause.
 func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search.Selection) (n uint64, err error) {
 	if slices.ContainsFunc(which, func(w search.Selection) bool { return w.State == queue.IsReady }) {
 		o.ReturnAhead(ctx, name)
@@ -183,8 +194,8 @@ func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search
 		which = append(slices.Clip(which), which[0])
 	}
 
-	err = o.lister.EachPage(ctx, name, which, func(ids []command.JobID) error {
-		deleted, err := o.DeleteThese(ctx, name, states, ids)
+	err = o.lister.EachPage(ctx, name, which, func(ids []command.JobID, began queue.Mark) error {
+		deleted, err := o.DeleteThese(ctx, name, states, began, ids)
 		n += deleted
 		return err
 	})

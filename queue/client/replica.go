@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -71,7 +72,7 @@ func (r *Replica) operate(ctx context.Context, cmd *command.Command) (command.Re
 	if err == nil && result.Code == command.UnknownQueue {
 		err = r.Queues().Unknown(cmd.Queue)
 	}
-	return result, err
+	return result, cmp.Or(err, ifChanged(result))
 }
 
 // weigh sets what a command for one job moves, if this node's copy has that job.

@@ -2,6 +2,7 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -17,6 +18,7 @@ type Signal struct {
 	Name      string
 	Value     []byte // JSON; none and null become true, because a wait that has timed out gives null
 	Origin    command.Origin
+	Version   string // that Job must have; "": any
 }
 
 // Signalled is the answer to a signal.
@@ -27,7 +29,7 @@ type Signalled struct {
 }
 
 // Signal keeps a signal with its job, and wakes the job if it waits for it. Errors: ErrUnknownQueue, ErrNoReceiver,
-// ErrSignalLate, ErrStepLimit.
+// ErrSignalLate, ErrStepLimit, ErrChanged.
 func (s *Stepper) Signal(ctx context.Context, name string, signal Signal) (Signalled, error) {
 	if err := checkStepName(signal.Name); err != nil {
 		return Signalled{}, err
@@ -37,7 +39,14 @@ func (s *Stepper) Signal(ctx context.Context, name string, signal Signal) (Signa
 			"a signal needs either the id of a job, or a unique key of up to %d bytes", command.MaxKey))
 	}
 
+	if signal.Job == "" && signal.Version != "" {
+		return Signalled{}, OptionError("a version needs the id of its job")
+	}
+
 	cmd := s.replica.onJob(command.Signal, name, signal.Job)
+	if err := s.replica.expect(ctx, cmd, signal.Version); err != nil {
+		return Signalled{}, err
+	}
 	cmd.Key = signal.UniqueKey
 	cmd.Step = signal.Name
 	cmd.Origin = signal.Origin.Encode()
@@ -61,8 +70,5 @@ func (s *Stepper) signal(ctx context.Context, cmd *command.Command) (command.Res
 	}
 
 	r, err := s.replica.proposer.Propose(ctx, cmd)
-	if err != nil {
-		return command.Result{}, err
-	}
-	return r, s.errorOf(cmd, r, queue.ErrNoReceiver)
+	return r, cmp.Or(err, ifChanged(r), s.errorOf(cmd, r, queue.ErrNoReceiver))
 }

@@ -16,6 +16,7 @@ type JobStatus struct {
 	Name         string     `json:"name"`  // the kind of job; "": it has none
 	Group        string     `json:"group"` // "": it has none
 	State        string     `json:"state"`
+	Version      string     `json:"version"`   // stands for its state, its wait and its payload
 	WaitsFor     queue.Wait `json:"waits_for"` // why a ready job may not start
 	Payload      string     `json:"payload"`
 	PushedAt     time.Time  `json:"pushed_at"`
@@ -101,7 +102,7 @@ func OfJob(j *queue.Job, name string) JobStatus {
 		Attempts: j.Attempts, Reason: j.Reason, Output: j.Output, History: ofAttempts(j.History), Stopped: j.Stopped,
 		StepCount: j.Kept.Count, Awaits: awaitedBy(j), UncountedAttempts: j.Attempts - j.Spent(),
 		DeadLetter: j.IsDeadLetter(), Progress: ProgressOf(j), Children: OfFamily(j.Children), Parent: ofParent(j.Parent),
-		Handled: j.Handled,
+		Handled: j.Handled, Version: j.Version(),
 
 		Priority: j.Priority(), Tags: append([]string{}, o.Tags...), ExpiresAt: Moment(j.ExpiresAt()),
 		MaxAttempts: number(o.MaxAttempts), MaxCrashes: number(o.MaxCrashes), Timeout: o.Timeout.Seconds(),

@@ -18,7 +18,7 @@ import (
 type Changer interface {
 	RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
 	RestartThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
-	DeleteThese(ctx context.Context, name string, states uint64, ids []command.JobID) (n uint64, err error)
+	DeleteThese(ctx context.Context, name string, states uint64, seen queue.Mark, ids []command.JobID) (uint64, error)
 	RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
 	RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
 	ReturnAhead(ctx context.Context, name string)
@@ -39,7 +39,7 @@ const (
 // Changed counts the jobs of one Change.
 type Changed struct {
 	Count   uint64
-	Skipped uint64 // they had left their state by then, go on waiting, are handled children, or their key is taken
+	Skipped uint64 // they have another state or payload by then, go on waiting, are handled children, or their key is taken
 }
 
 // One Change takes at most changedAtOnce jobs, which fill two of the client's commands. It sends the commands of
@@ -80,7 +80,7 @@ func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) 
 		return c, p, err
 	}
 
-	c, err = s.changeAll(ctx, a, &q, chosen)
+	c, err = s.changeAll(ctx, a, &q, sl.Until, chosen)
 	return c, sl.Progress, err
 }
 
@@ -103,7 +103,7 @@ func (s *Searcher) returnAhead(ctx context.Context, q Query) error {
 
 // changeAll changes the listed jobs of each queue. An error in one queue does not hold up the others.
 func (s *Searcher) changeAll(
-	ctx context.Context, a Action, q *Query, chosen map[string][]command.JobID,
+	ctx context.Context, a Action, q *Query, seen queue.Mark, chosen map[string][]command.JobID,
 ) (all Changed, err error) {
 	queues := slices.Sorted(maps.Keys(chosen))
 	results, errs := make([]Changed, len(queues)), make([]error, len(queues))
@@ -113,7 +113,7 @@ func (s *Searcher) changeAll(
 	for i, name := range queues {
 		underWay <- struct{}{}
 		running.Go(func() { // ends with its proposals, at the latest with ctx
-			results[i], errs[i] = s.changeThese(ctx, a, q, name, chosen[name])
+			results[i], errs[i] = s.changeThese(ctx, a, q, seen, name, chosen[name])
 			<-underWay
 		})
 	}
@@ -130,13 +130,13 @@ func (s *Searcher) changeAll(
 }
 
 func (s *Searcher) changeThese(
-	ctx context.Context, a Action, q *Query, name string, ids []command.JobID,
+	ctx context.Context, a Action, q *Query, seen queue.Mark, name string, ids []command.JobID,
 ) (one Changed, err error) {
 	switch a {
 	case RetryJobs, RestartJobs:
 		one.Count, one.Skipped, err = s.retry(ctx, a, q, name, ids)
 	case DeleteJobs:
-		one.Count, err = s.backend.DeleteThese(ctx, name, queue.StateBits(q.States[0]), ids)
+		one.Count, err = s.backend.DeleteThese(ctx, name, queue.StateBits(q.States[0]), seen, ids)
 	case RunJobs:
 		one.Count, err = s.backend.RunNow(ctx, name, ids)
 	case TimeOutJobs:

@@ -18,7 +18,7 @@ const (
 
 // Count returns how many jobs EachPage finds. Errors as with List.
 func (l *Lister) Count(ctx context.Context, name string, which Selection) (n uint64, err error) {
-	err = l.EachPage(ctx, name, []Selection{which}, func(ids []command.JobID) error {
+	err = l.EachPage(ctx, name, []Selection{which}, func(ids []command.JobID, _ queue.Mark) error {
 		n += uint64(len(ids))
 		return nil
 	})
@@ -26,10 +26,12 @@ func (l *Lister) Count(ctx context.Context, name string, which Selection) (n uin
 }
 
 // EachPage calls f with the ids of the selected jobs, a page at a time, and failed jobs the oldest first. No
-// transaction is open during f, so it may change them. EachPage leaves out the jobs that are pushed after its start,
+// transaction is open during f, so it may change them. EachPage leaves out the jobs that are pushed after it began,
 // and those that get a new place in a state while it reads that state. A job that runs and backs off meanwhile may be
 // found again, or not at all. EachPage fails with the first error of f, or as List does.
-func (l *Lister) EachPage(ctx context.Context, name string, which []Selection, f func([]command.JobID) error) error {
+func (l *Lister) EachPage(
+	ctx context.Context, name string, which []Selection, f func(ids []command.JobID, began queue.Mark) error,
+) error {
 	began, err := l.mark(ctx)
 	if err != nil {
 		return err
@@ -41,7 +43,7 @@ func (l *Lister) EachPage(ctx context.Context, name string, which []Selection, f
 		if p.until, err = l.mark(ctx); err != nil {
 			return err
 		}
-		if err := p.run(ctx, f); err != nil {
+		if err := p.run(ctx, func(ids []command.JobID) error { return f(ids, began) }); err != nil {
 			return err
 		}
 	}

@@ -48,7 +48,7 @@ func TestAPageEndsByWhatItHasRead(t *testing.T) {
 	c, n, _ := queuetest.NewClient(t, queue.Definition{})
 	pages := func(f queue.Filter) (sizes []int) {
 		which := []search.Selection{{State: queue.IsReady, Filter: f}}
-		n.OK(c.EachPage(t.Context(), "q", which, func(ids []command.JobID) error {
+		n.OK(c.EachPage(t.Context(), "q", which, func(ids []command.JobID, _ queue.Mark) error {
 			sizes = append(sizes, len(ids))
 			return nil
 		}))

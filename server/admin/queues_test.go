@@ -102,7 +102,7 @@ func (q *queued) Clear(_ context.Context, name string) (uint64, error) {
 	return 5, q.did("clear %s", name)
 }
 
-func (q *queued) Delete(_ context.Context, name, id string) (bool, error) {
+func (q *queued) DeleteVersion(_ context.Context, name, id, _ string) (bool, error) {
 	return id == "7-7", q.did("delete %s %s", name, id)
 }
 
@@ -206,7 +206,8 @@ func TestQueues(t *testing.T) {
 		},
 		{"head", request("HEAD", api.ListQueues.Path+"/mail", "", ""), 200, "", ""},
 		{"peek", get(jobs), 200, `{"queue":"mail","state":"ready","jobs":[{"id":"1767323045000-6","queue":"mail",` +
-			`"name":"","group":"","state":"ready","waits_for":"","payload":"mail ready 0-0 100",` +
+			`"name":"","group":"","state":"ready","version":"0.ready","waits_for":"",` +
+			`"payload":"mail ready 0-0 100",` +
 			`"pushed_at":"2026-01-02T03:04:05Z",`, ""},
 		{"peek has more", get(jobs), 200, `}],"next_cursor":"77-78"}`, ""},
 		{

@@ -170,7 +170,8 @@ func (c *incoming) checkChange() error {
 // checkNoStrayFilter refuses a filter in the query of a change that would not read it, such as the deletion of one job.
 // Other parameters are ignored there.
 func (c *incoming) checkNoStrayFilter() error {
-	if len(c.Route.Query) > 0 || !strings.HasPrefix(c.path, api.GetQueue.Path) {
+	takesFilters := len(c.Route.Query) > 0 && c.Route.ID != api.DeleteJob.ID
+	if takesFilters || !strings.HasPrefix(c.path, api.GetQueue.Path) {
 		return nil
 	}
 

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"pogod/internal/command"
 	"pogod/queue"
 	"pogod/queue/search"
 	"pogod/server/admin/admintest"
@@ -66,12 +65,11 @@ func (q searcher) Change(
 	return search.Changed{Count: 2, Skipped: 1}, someProgress, q.did("change %d %s", a, queryText(asked, from))
 }
 
-func (q *queued) RunNow(_ context.Context, name string, ids []command.JobID) (uint64, error) {
-	return 1, q.did("run %s %s", name, ids)
-}
-
-func (q *queued) RunOrTimeOut(_ context.Context, name string, ids []command.JobID) (uint64, error) {
-	return 1, q.did("time out %s %s", name, ids)
+func (q *queued) RunVersion(_ context.Context, name, id, _ string, timesOut bool) (uint64, error) {
+	if timesOut {
+		return 1, q.did("time out %s [%s]", name, id)
+	}
+	return 1, q.did("run %s [%s]", name, id)
 }
 
 func TestSearchRequests(t *testing.T) {

@@ -51,7 +51,8 @@ var (
 	DeleteJob = del[Removed](v1+"/queues/{queue}/jobs/{job}", Operators|App, Route{
 		ID: "deleteJob", Tag: "queues", Summary: "Delete a job, or ask a running one to stop",
 		Description: "That cancels its children that have not ended, and theirs. Those of a failed job go on.",
-		Relayed:     true, Problems: []int{404, 504},
+		Query:       []Parameter{ifVersion},
+		Relayed:     true, Problems: []int{400, 404, 409, 504},
 	})
 	RunJob = post[EarlyRun, Pushed](v1+"/queues/{queue}/jobs/{job}/run", Operators, Route{
 		ID: "runJob", Tag: "queues", Summary: "Make a delayed job ready now",
@@ -66,6 +67,8 @@ var (
 // EarlyRun is the body of RunJob.
 type EarlyRun struct {
 	TimeOutWaits bool `json:"time_out_waits,omitempty"` // a job that waits for a signal goes on without it
+
+	Version string `json:"version,omitempty"` // the request gets 409 if the job has another
 }
 
 // ListedJob is a job with all its details.
@@ -145,6 +148,7 @@ type JobStack struct {
 type JobSteps struct {
 	ID      string                 `json:"id"`
 	State   string                 `json:"state"`
+	Version string                 `json:"version"`
 	Payload string                 `json:"payload"`
 	Steps   []queuejson.StepStatus `json:"steps"`
 

@@ -25,7 +25,8 @@ var (
 	byState = text("state",
 		"By default a page has ready jobs, and a deletion or count takes ready and delayed ones.",
 	).oneOf(jobStates...)
-	byMatch = text("match", "Only those whose names contain this, in any case. At most 256 bytes.")
+	ifVersion = text("version", "That of the job when it was read. The request gets 409 if the job has another.")
+	byMatch   = text("match", "Only those whose names contain this, in any case. At most 256 bytes.")
 
 	pageLimit  = limit("The most jobs on a page. It has fewer if they exceed 8 MiB.", 100)
 	pageCursor = text("cursor",

@@ -162,6 +162,8 @@ type Signal struct {
 
 	Name string `json:"name" schema:"minLength: 1"` // at most 256 bytes
 
+	Version string `json:"version,omitempty"` // the request gets 409 if the job has another
+
 	Value  json.RawMessage `json:"value,omitempty"`  // true if it is null or left out
 	Base64 bool            `json:"base64,omitempty"` // value is a string with the JSON in base64
 }

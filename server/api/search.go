@@ -139,6 +139,7 @@ type FoundJob struct {
 	ID           string     `json:"id"`
 	Queue        string     `json:"queue"`
 	State        string     `json:"state"`
+	Version      string     `json:"version"` // stands for its state, its wait and its payload
 	Name         string     `json:"name"`
 	Tags         []string   `json:"tags"`
 	Priority     uint64     `json:"priority"`

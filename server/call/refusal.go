@@ -38,7 +38,7 @@ func Refusal(subject string, err error) *Problem {
 		status = fasthttp.StatusNotFound
 	case IsAny(err, queue.ErrKeyTaken, queue.ErrDeclared, queue.ErrNotEmpty, queue.ErrTooManyPauses),
 		IsAny(err, cron.ErrChanged, cron.ErrRefused),
-		IsAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate),
+		IsAny(err, queue.ErrPayloadCut, queue.ErrPayloadOfRun, queue.ErrSignalLate, queue.ErrChanged),
 		IsAny(err, queue.ErrTooDeep, queue.ErrChildIsDuplicate, queue.ErrChildIsBlocked, queue.ErrNoChildren),
 		IsAny(err, queue.ErrLacksLock, queue.ErrNotHeld, queue.ErrNotRemote, numbered.ErrForgotten,
 			numbered.ErrOutdated):

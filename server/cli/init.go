@@ -15,7 +15,6 @@ import (
 	"pogod/server/cli/console"
 	"pogod/server/cli/local"
 	"pogod/server/cli/scaffold"
-	"pogod/server/cli/view"
 	"pogod/server/config"
 )
 
@@ -175,7 +174,7 @@ func carryOut(con *console.Console, plan *scaffold.Plan, given string, o initOpt
 		fmt.Fprintln(con.Stdout, "This was a dry run: nothing was written.")
 		next = []string{"pogod init"}
 		if given != "." {
-			next[0] += " " + view.ShellWord(dir)
+			next[0] += " " + terminal.ShellWord(dir)
 		}
 		if o.remote {
 			next[0] += " --remote"
@@ -190,11 +189,11 @@ func carryOut(con *console.Console, plan *scaffold.Plan, given string, o initOpt
 			next[0] += " --skip-unconverted"
 		}
 		if o.caddyfile != "" {
-			next[0] += " --caddyfile " + view.ShellWord(o.caddyfile)
+			next[0] += " --caddyfile " + terminal.ShellWord(o.caddyfile)
 		}
 	}
 	if given != "." && (!o.dryRun || len(plan.Changes) == 0) {
-		next = append([]string{"cd " + view.ShellWord(dir)}, next...)
+		next = append([]string{"cd " + terminal.ShellWord(dir)}, next...)
 	}
 
 	for _, note := range plan.Notes {
@@ -318,7 +317,7 @@ To run it as a service, as the user who runs its PHP:
   sudo pogod instance add NAME %s --user USER --start
 Or write in %s: [node] include = %s
 There, [php] app must name this directory.
-`, view.ShellWord(plan.Dir), local.MachineFile, config.TOML(filepath.Join(plan.Dir, config.DefaultFile)))
+`, terminal.ShellWord(plan.Dir), local.MachineFile, config.TOML(filepath.Join(plan.Dir, config.DefaultFile)))
 	}
 	if plan.UsesBundle {
 		advice += "\nOnce the node runs, \"php bin/console pogod:check\" on the server names what is left to do.\n"

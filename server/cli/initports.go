@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"syscall"
 
+	"pogod/internal/terminal"
 	"pogod/server/cli/remote"
-	"pogod/server/cli/view"
 	"pogod/server/config"
 )
 
@@ -53,7 +53,7 @@ func (p ports) variables() (words string) {
 		{"POGOD_WEB_LISTEN", p.web}, {"POGOD_ADMIN_LISTEN", p.admin}, {"POGOD_WEBSOCKET_LISTEN", p.websocket},
 	} {
 		if v[1] != "" {
-			words += v[0] + "=" + view.ShellWord(v[1]) + " "
+			words += v[0] + "=" + terminal.ShellWord(v[1]) + " "
 		}
 	}
 	return words

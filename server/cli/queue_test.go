@@ -184,7 +184,7 @@ func (q *queued) Clear(_ context.Context, name string) (uint64, error) {
 	return 15, known(name)
 }
 
-func (q *queued) Delete(_ context.Context, name, id string) (bool, error) {
+func (q *queued) DeleteVersion(_ context.Context, name, id, _ string) (bool, error) {
 	q.note("delete %s %s", name, id)
 	return id == "1-2", known(name)
 }

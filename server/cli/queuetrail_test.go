@@ -40,8 +40,8 @@ func (n *trailNode) PushWith(
 	return n.client.PushWith(ctx, name, payload, o)
 }
 
-func (n *trailNode) Delete(ctx context.Context, name, id string) (bool, error) {
-	return n.client.Delete(ctx, name, id)
+func (n *trailNode) DeleteVersion(ctx context.Context, name, id, version string) (bool, error) {
+	return n.client.DeleteVersion(ctx, name, id, version)
 }
 
 func (n *trailNode) ForgetFailed(ctx context.Context, name, id string) (uint64, error) {

@@ -178,6 +178,41 @@ final class MoveTest extends MoveTestCase
         $this->assertSame(0, Queue::totalSize());
     }
 
+    /** The moved copy may have run before the second push, so that one counts although its payload is the same. */
+    public function testAPushOfTheSamePayloadDuringTheMoveGoesOutToo(): void
+    {
+        $this->serveBeside('sqlite');
+        $this->pushWithKey('same', 'a');
+        $payload = json_decode(pogo_queue_list('default', 'ready'))->jobs[0]->payload;
+        DB::connection('old')->beforeExecuting(function (string $query, array $values) use (&$payload): void {
+            if ($payload !== null && str_contains(json_encode($values), 'same')) {
+                pogo_queue_push_with('default', $payload, ['unique_key' => 'a', 'on_duplicate' => 'replace']);
+                $payload = null;
+            }
+        });
+
+        $this->moveHere('pogod old');
+
+        $this->assertSame([2, 0], [DB::connection('old')->table('jobs')->count(), Queue::totalSize()]);
+    }
+
+    public function testAJobWithAKeyThatComesDueDuringTheMoveGoesOutOnce(): void
+    {
+        $this->serveBeside('sqlite');
+        $this->pushWithKey('late', 'a');
+        $payload = json_decode(pogo_queue_list('default', 'ready'))->jobs[0]->payload;
+        pogo_queue_push_with('default', $payload, ['unique_key' => 'a', 'on_duplicate' => 'debounce', 'delay' => 1]);
+        DB::connection('old')->beforeExecuting(function (string $query, array $values): void {
+            if (str_contains(json_encode($values), 'late')) {
+                $this->project->await('it is due', fn () => json_decode(pogo_queue_list('default', 'ready'))->jobs);
+            }
+        });
+
+        $this->moveHere('pogod old');
+
+        $this->assertSame([1, 0], [DB::connection('old')->table('jobs')->count(), Queue::totalSize()]);
+    }
+
     public function testAChunkThatIsOlderThanItsKeyNeedsForce(): void
     {
         $this->serveBeside('redis');

@@ -22,8 +22,6 @@ final class NodeQueue
     /** How long a call is repeated, as during the election of a leader. */
     private const PATIENCE = 20;
 
-    private const HASH = 'xxh128';
-
     public readonly QueuePause $pause;
 
     public function __construct(
@@ -114,33 +112,37 @@ final class NodeQueue
     /**
      * @param array<string, mixed> $listed
      *
-     * @return string|null a hash of its payload, if a push may replace that
+     * @return string|null its version, if a push may replace its payload
      */
     public static function versionOf(array $listed): ?string
     {
-        return isset($listed['unique_key']) && empty($listed['history']) ? hash(self::HASH, $listed['payload']) : null;
+        return isset($listed['unique_key']) && empty($listed['history']) ? $listed['version'] ?? null : null;
     }
 
-    /** Whether a push has given a job another payload than that of versionOf(). */
-    public function wasReplaced(string $id, string $version): bool
-    {
-        $job = $this->unfinished($id);
-
-        return $job !== null && hash(self::HASH, $job['payload']) !== $version;
-    }
-
-    /** Deletes a job of any queue, unless it is gone. False: it has run meanwhile. */
-    public function delete(string $queue, string $id): bool
+    /**
+     * Deletes a job of any queue, unless it is gone. False: it has run meanwhile.
+     *
+     * @param string|null $version from versionOf(); a job that has got another payload since then stays
+     */
+    public function delete(string $queue, string $id, ?string $version): bool
     {
         for ($until = time() + self::PATIENCE; time() < $until; usleep(250_000)) {
-            if ($this->node->delete($queue, $id) === Code::ACCEPTED) {
+            $code = $version === null
+                ? $this->node->delete($queue, $id)
+                : $this->node->deleteVersion($queue, $id, $version)->code;
+            if ($code === Code::ACCEPTED) {
                 return true;
             }
 
             $job = $this->node->job($queue, $id);
-            if ($job->says('gone') || ($job->isAccepted() && $job->fields['state'] === 'completed')) {
-                return $job->says('gone');
+            $now = $job->fields['version'] ?? $version;
+            if ($job->says('gone') || ($version !== null && (int) $now !== (int) $version)) { // the payload's part
+                return true;
             }
+            if ($job->isAccepted() && $job->fields['state'] === 'completed') {
+                return false;
+            }
+            $version = $version === null ? null : $now; // a delayed job may have become ready
         }
 
         throw new RuntimeException("pogod could not delete job $id of $queue.");

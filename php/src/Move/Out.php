@@ -136,9 +136,7 @@ final class Out implements Direction
         ['jobs' => $count, 'delete' => $gone] = json_decode($receipt, true, flags: JSON_THROW_ON_ERROR);
         foreach ($gone as $job) {
             [$queue, $id, $version] = $job + [2 => null];
-            if ($version === null || !$this->route->pogod->wasReplaced($id, $version)) { // a new payload is yet to move
-                $this->tally->doubled += (int) !$this->route->pogod->delete($queue, $id);
-            }
+            $this->tally->doubled += (int) !$this->route->pogod->delete($queue, $id, $version);
         }
 
         $this->route->store->forgetReceipt($this->route->other);

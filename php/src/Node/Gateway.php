@@ -341,6 +341,15 @@ final class Gateway
         return $api->forJob(OpenAttempts::runningAt($api))->read($path, 'id');
     }
 
+    /** Deletes a job unless it has changed since it had that version. */
+    public function deleteVersion(string $queue, string $id, string $version): Answer
+    {
+        $api = $this->http(self::SECONDS_TO_READ);
+        $path = 'queues/' . Api::segment($queue) . '/jobs/' . Api::segment($id) . '?version=' . rawurlencode($version);
+
+        return $api->forJob(OpenAttempts::runningAt($api))->answer('DELETE', $path, 'count');
+    }
+
     /**
      * Asks the node's index of Laravel's failed jobs.
      *

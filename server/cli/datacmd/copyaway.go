@@ -40,7 +40,7 @@ func (c copyCommand) check() error {
 
 // line fills in the placeholders. Each becomes one word, also if it was put in quotes.
 func (c copyCommand) line(path string) string {
-	file := view.ShellWord(path)
+	file := terminal.ShellWord(path)
 	return strings.NewReplacer(
 		`"{{file}}"`, file, `'{{file}}'`, file, "{{file}}", file, "{{name}}", filepath.Base(path),
 	).Replace(string(c))

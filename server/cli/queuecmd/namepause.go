@@ -170,4 +170,4 @@ func resumeLine(in, name string) string {
 }
 
 // typedAs quotes a name for a shell, which would otherwise drop the backslashes of a class.
-func typedAs(name string) string { return view.ShellWord(terminal.Line(name)) }
+func typedAs(name string) string { return terminal.ShellWord(terminal.Line(name)) }

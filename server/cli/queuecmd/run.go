@@ -75,9 +75,10 @@ func runOne(ctx context.Context, q *ask.Question, name, id string, given consent
 	switch j := jobForMessage(ctx, q, name, id); {
 	case awaitsChildren(j.Awaits): // the node refuses, and says why
 	case awaitsSignal(j.Awaits):
-		how.TimeOutWaits = true
+		how = api.EarlyRun{TimeOutWaits: true, Version: j.Version}
 		effect = "this lets the wait for " + awaited(j.Awaits) + " time out: the job goes on without it"
 	case j.Awaits != nil:
+		how.Version = j.Version
 		effect = "this ends " + awaited(j.Awaits) + " early"
 	}
 

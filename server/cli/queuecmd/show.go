@@ -329,7 +329,7 @@ func leaseOf(j *api.ListedJob, now time.Time) string {
 		return ""
 	}
 	return fmt.Sprintf("ends in %s; if %s has vanished: pogod queue free %s %s",
-		view.Age(*j.LeaseEndsAt, &now), j.Worker, view.ShellWord(j.Queue), j.ID)
+		view.Age(*j.LeaseEndsAt, &now), j.Worker, terminal.ShellWord(j.Queue), j.ID)
 }
 
 func optionsOf(j *api.ListedJob) string {

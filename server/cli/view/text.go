@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"pogod/internal/command"
+	"pogod/internal/terminal"
 )
 
 // Age writes how long ago something was, in two units at most; "-" for never.
@@ -73,16 +74,7 @@ func AsFlag(name, value string) string {
 	if value == "" {
 		return ""
 	}
-	return " --" + name + " " + ShellWord(value)
-}
-
-// ShellWord quotes a value for a shell, if it needs that.
-func ShellWord(value string) string {
-	const safe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./:+,@%"
-	if strings.Trim(value, safe) != "" {
-		value = "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
-	}
-	return value
+	return " --" + name + " " + terminal.ShellWord(value)
 }
 
 // Since ends the text of a problem with its age, if that is known.

@@ -2,12 +2,8 @@ package jobs
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 
-	"github.com/valyala/fasthttp"
-
-	"pogod/internal/command"
 	"pogod/internal/lists"
 	"pogod/queue"
 	"pogod/queue/queuejson"
@@ -128,56 +124,8 @@ func (h *jobs) steps(c *call.Call) (api.JobSteps, error) {
 	j, err := h.job(c)
 	return api.JobSteps{
 		ID: j.ID, State: j.State, Payload: j.Payload, Steps: j.Steps, Parent: j.Parent, Handled: j.Handled,
+		Version: j.Version,
 	}, err
-}
-
-func (h *jobs) deleteJob(c *call.Call) (api.Removed, error) {
-	running, err := h.Client.Delete(c.Ctx, c.Name, c.ID)
-	return api.Removed{Queue: c.Name, Count: 1, Stopping: running}, h.refusedChange(c, err)
-}
-
-func readEarlyRun(body []byte) (asked api.EarlyRun, err error) {
-	if len(body) > 0 && !call.Strictly(body, &asked) {
-		return asked, errors.New(`the body must be empty, or {"time_out_waits":true}`)
-	}
-	return asked, nil
-}
-
-// runJob makes one delayed job ready. It may be asked for again: a job that is ready already is no error.
-func (h *jobs) runJob(c *call.Call, asked api.EarlyRun) (api.Pushed, error) {
-	run := h.Client.RunNow
-	if asked.TimeOutWaits {
-		c.Record(api.TimeOutWaits, true)
-		run = h.Client.RunOrTimeOut
-	}
-
-	id, _ := command.ParseJobID(c.ID) // an invalid id matches no job
-	n, err := run(c.Ctx, c.Name, []command.JobID{id})
-	if err != nil || n > 0 {
-		return api.Pushed{Queue: c.Name, ID: c.ID}, call.Refused(c.Subject, err)
-	}
-
-	j, err := h.Client.Job(c.Ctx, c.Name, c.ID)
-	switch {
-	case err != nil:
-		return api.Pushed{}, call.Refused(c.Subject, err)
-	case j.Awaits.Kind == queue.ChildrenStep:
-		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
-			"%s: it waits for its children, and cannot be run before they have ended", c.Subject)
-	case j.Awaits.Kind == queue.SignalStep:
-		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
-			"%s: it waits for a signal: send that, or ask for %s", c.Subject, api.TimeOutWaits)
-	case j.State == queue.IsDelayed && j.WaitsFor == queue.ForNamePause:
-		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
-			"%s: its name is paused, and it cannot be run before that is resumed", c.Subject)
-	case j.State == queue.IsDelayed && j.WaitsFor == queue.ForPredecessor:
-		return api.Pushed{}, call.Fail(fasthttp.StatusConflict,
-			"%s: it cannot be run before job %s has ended, which had its unique key", c.Subject, j.Predecessor)
-	case j.State != queue.IsReady:
-		return api.Pushed{}, call.Fail(fasthttp.StatusConflict, "%s: it is %s, and only a delayed job can be run early",
-			c.Subject, j.State)
-	}
-	return api.Pushed{Queue: c.Name, ID: c.ID}, nil
 }
 
 // removed answers a change that needs many commands. An error says how far it got.

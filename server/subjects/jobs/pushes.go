@@ -46,7 +46,7 @@ func (h *jobs) signal(c *call.Call, signal client.Signal) (api.Signalled, error)
 	c.Record("signal", signal.Name, "value_bytes", len(signal.Value)) // never the value, which may be secret
 	sent, err := h.Client.Signal(c.Ctx, c.Name, signal)
 	if err != nil {
-		return api.Signalled{}, call.Refused(c.Subject, err)
+		return api.Signalled{}, call.Refused(c.Subject, h.withChange(c, signal.Job, signal.Version, err))
 	}
 
 	c.Record("job", sent.Job.String(), "woken", sent.Woken, "duplicate", sent.Duplicate)
@@ -54,7 +54,7 @@ func (h *jobs) signal(c *call.Call, signal client.Signal) (api.Signalled, error)
 }
 
 var errSignalForm = errors.New(`the body must be an object {"job":"ID","name":"..."} in UTF-8, ` +
-	`or have "unique_key" in place of "job", and may have "value" and "base64"`)
+	`or have "unique_key" in place of "job", and may have "value", "base64" and "version"`)
 
 // readSignal reads the body of a signal. The client checks its members, as it does for the PHP functions.
 func readSignal(body []byte) (client.Signal, error) {
@@ -66,7 +66,7 @@ func readSignal(body []byte) (client.Signal, error) {
 		return client.Signal{}, call.LoneSurrogate("the body")
 	}
 
-	signal := client.Signal{Job: doc.Job, UniqueKey: doc.UniqueKey, Name: doc.Name, Value: doc.Value}
+	signal := client.Signal{Job: doc.Job, UniqueKey: doc.UniqueKey, Name: doc.Name, Value: doc.Value, Version: doc.Version}
 	if !doc.Base64 || doc.Value == nil {
 		return signal, nil
 	}

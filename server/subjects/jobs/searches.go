@@ -141,7 +141,7 @@ func foundJob(f search.Found) api.FoundJob {
 		Group: j.Group, WaitsFor: j.WaitsFor, Stopped: j.Stopped, OriginalID: j.OriginalID,
 		StepCount: j.StepCount, Awaits: j.Awaits, Worker: j.Worker, UncountedAttempts: j.UncountedAttempts,
 		DeadLetter: j.DeadLetter, Progress: j.Progress, Children: j.Children, Parent: j.Parent,
-		Predecessor: j.Predecessor,
+		Predecessor: j.Predecessor, Version: j.Version,
 	}
 
 	if f.State == queue.IsReady {

@@ -46,9 +46,8 @@ type Client interface {
 	Count(ctx context.Context, name string, which search.Selection) (uint64, error)
 	FailedReasons(ctx context.Context, name string, f queue.Filter, now time.Time) ([]search.ReasonGroup, error)
 
-	RunNow(ctx context.Context, name string, ids []command.JobID) (uint64, error)
-	RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (uint64, error)
-	Delete(ctx context.Context, name, id string) (running bool, err error)
+	RunVersion(ctx context.Context, name, id, version string, timesOut bool) (uint64, error)
+	DeleteVersion(ctx context.Context, name, id, version string) (running bool, err error)
 	DeleteThose(ctx context.Context, name string, which ...search.Selection) (uint64, error)
 	Clear(ctx context.Context, name string) (uint64, error)
 	ForgetFailed(ctx context.Context, name, id string) (uint64, error)

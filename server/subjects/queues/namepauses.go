@@ -2,9 +2,9 @@ package queues
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
+	"pogod/internal/terminal"
 	"pogod/queue/queuejson"
 	"pogod/server/api"
 	"pogod/server/subjects"
@@ -38,11 +38,10 @@ func (s *subject) ofNamePauses(queues []api.Queue, now time.Time) (all []subject
 }
 
 func ofNamePause(in string, pause queuejson.PausedName) subjects.Problem {
-	word := "'" + strings.ReplaceAll(pause.Name, "'", `'\''`) + "'" // a shell would drop the backslashes of a class
 	p := subjects.Problem{
 		Kind: namePaused, Name: in, Level: api.Hint,
 		Text:   "the name " + subjects.Quoted(pause.Name) + " is paused in queue " + subjects.Quoted(in),
-		Advice: `"pogod queue resume ` + in + " --name " + word + `" lets its jobs start`,
+		Advice: `"pogod queue resume ` + in + " --name " + terminal.ShellWord(pause.Name) + `" lets its jobs start`,
 		Public: `the jobs of a name are paused: "pogod queue ls" says which`,
 	}
 	if pause.Until != nil {

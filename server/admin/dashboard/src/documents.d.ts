@@ -346,6 +346,7 @@ declare namespace Api {
 
 	interface EarlyRun {
 		time_out_waits?: boolean;
+		version?: string;
 	}
 
 	interface Empty {
@@ -497,6 +498,7 @@ declare namespace Api {
 		stopping: boolean;
 		tags: Array<string>;
 		uncounted_attempts?: number;
+		version: string;
 		waits_for: string;
 		worker: string;
 	}
@@ -674,6 +676,7 @@ declare namespace Api {
 		uncounted_attempts?: number;
 		unique_for?: number;
 		unique_key?: string;
+		version: string;
 		waits_for: string;
 		worker: string;
 	}
@@ -790,6 +793,7 @@ declare namespace Api {
 		payload: string;
 		state: string;
 		steps: Array<Step>;
+		version: string;
 	}
 
 	interface JobTimes {
@@ -2055,6 +2059,7 @@ declare namespace Api {
 		name: string;
 		unique_key?: string;
 		value?: Record<string, unknown> | Array<unknown> | string | number | boolean | null;
+		version?: string;
 	}
 
 	interface Signalled {

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"pogod/internal/terminal"
 	"pogod/server/cli/scaffold/caddyfile"
-	"pogod/server/cli/view"
 	"pogod/server/config"
 )
 
@@ -94,7 +94,7 @@ func (c *converter) shell(w word) string {
 		if text == "" {
 			return "''"
 		}
-		return view.ShellWord(text)
+		return terminal.ShellWord(text)
 	}
 
 	return w.Rewrite(quote, func(v caddyfile.Variable) string {
@@ -107,7 +107,7 @@ func (c *converter) shell(w word) string {
 		case isShellSafe.MatchString(strings.ReplaceAll(v.Default, " ", "")):
 			expansion = "${" + v.Name + ":-" + v.Default + "}"
 		default:
-			expansion = "${" + v.Name + ":-" + view.ShellWord(v.Default) + "}"
+			expansion = "${" + v.Name + ":-" + terminal.ShellWord(v.Default) + "}"
 		}
 
 		if w.IsQuoted {

@@ -1,0 +1,47 @@
+package queue
+
+import (
+	"fmt"
+	"hash/crc32"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"pogod/internal/command"
+)
+
+// A command may name the version in which its sender has seen a job, and is refused if the job has changed since.
+
+// Version stands for a job's payload, its state and its wait, in that order and with dots between them. Logs hold
+// versions, so the form is fixed. pogod:move reads the first part.
+func (j *Job) Version() string {
+	v := strconv.FormatUint(j.replacedAt, 10) + "." + j.State.String()
+	if j.Awaits == (StepKey{}) {
+		return v
+	}
+	return fmt.Sprintf("%s.%08x", v, crc32.ChecksumIEEE(append([]byte{byte(j.Awaits.Kind)}, j.Awaits.Name...)))
+}
+
+var versionForm = regexp.MustCompile(`^\d{1,20}\.[a-z]{1,9}(\.[\da-f]{8})?$`)
+
+// IsVersion reports whether Version may have returned a text.
+func IsVersion(text string) bool { return versionForm.MatchString(text) }
+
+// HasChanged reports whether a version is given, and is not the job's.
+func (j *Job) HasChanged(version string) bool { return version != "" && version != j.Version() }
+
+// WasReplaced reports whether a push has given the job another payload since it had that version.
+func (j *Job) WasReplaced(version string) bool {
+	return !strings.HasPrefix(version, strconv.FormatUint(j.replacedAt, 10)+".")
+}
+
+var changed = command.Result{Code: command.Unmet, Changed: true}
+
+// hasChanged is HasChanged for the job of a command. One that is gone is left to that command.
+func (s *State) hasChanged(env *Env, q *queueState, c *command.Command) (bool, error) {
+	if c.Version == "" {
+		return false, nil
+	}
+	r, err := s.lookUp(env.Tx, q, c.Job)
+	return r.Job != nil && r.HasChanged(c.Version), err
+}
