@@ -34,7 +34,7 @@ func TestWatchWakesOneScriptForEachJobAndReservesNothing(t *testing.T) {
 	b := newBench(t)
 	s, answers := b.state, make(chan answer, 4)
 	for i := range 4 {
-		b.runner("").watch("paused\nhigh\nq", time.Duration(i+1)*time.Hour, answers)
+		b.runner("").watch("paused\nhigh\nq", time.Duration(i+2)*time.Hour, answers) // the rounds set a timer of one
 	}
 	expect := func(woken, asleep int) {
 		t.Helper()
