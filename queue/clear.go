@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"math"
-	"slices"
 
 	"pogod/internal/command"
 	"pogod/internal/tagged"
@@ -13,7 +12,7 @@ import (
 
 // clear deletes as many waiting jobs as one command may move, and says whether more are left. It deletes delayed jobs
 // first, while From is 0. Then it returns the counter in Next, and deletes ready jobs up to that value. That includes
-// delayed jobs that came due meanwhile, but no later push. So clearing always ends, however much is pushed.
+// delayed jobs that came due meanwhile, but no later job. So clearing always ends, however much is pushed.
 func (q *queueState) clear(env *Env, c *command.Command) (command.Result, error) {
 	env.Tx.ReadsMany()
 	a := env.allow(command.MaxRecords)
@@ -99,17 +98,16 @@ func StateBits(states ...JobState) (bits uint64) {
 }
 
 // deleteMany deletes the listed jobs that are in one of the command's states. With To, it spares those whose payloads
-// came after that counter. Next is how many ids it has handled: large jobs make it stop early.
+// or waits came after that counter. Next is how many ids it has handled: large jobs make it stop early.
 func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command.Result, error) {
 	all, a := command.Result{Code: command.Accepted}, env.allow(command.MaxRecords)
 	var read storage.Sequence
-	takes := func(j *Job) bool { return c.States&StateBits(j.State) != 0 && (c.To == 0 || j.replacedAt <= c.To) }
 	err := tagged.Each(c.Items, func(text []byte) error {
 		if a.Spent() {
 			return nil
 		}
 		id, _ := command.ParseJobID(string(text)) // an invalid id matches no job
-		one, err := s.deleteIn(a, q, id, takes, &read)
+		one, err := s.deleteIn(a, q, id, c.States, c.To, &read)
 		all.Count += one.Count
 		all.Next++
 		return err
@@ -119,17 +117,19 @@ func (s *State) deleteMany(env *Env, q *queueState, c *command.Command) (command
 
 // deleteOne is deleteIn for the job of a command.
 func (s *State) deleteOne(env *Env, q *queueState, c *command.Command, states ...JobState) (command.Result, error) {
-	takes := func(j *Job) bool { return slices.Contains(states, j.State) }
-	return s.deleteIn(env.allow(1), q, c.Job, takes, &storage.Sequence{})
+	return s.deleteIn(env.allow(1), q, c.Job, StateBits(states...), 0, &storage.Sequence{})
 }
 
-// deleteIn deletes a job if takes says so. Otherwise the count is 0. A running job is
-// asked to stop, and is deleted when its attempt ends.
+// deleteIn deletes a job if it is in one of the states, and has no news since seen. Otherwise the count is 0. A running
+// job is asked to stop, and is deleted when its attempt ends.
 func (s *State) deleteIn(
-	a *allowance, q *queueState, id command.JobID, takes func(*Job) bool, read *storage.Sequence,
+	a *allowance, q *queueState, id command.JobID, states, seen uint64, read *storage.Sequence,
 ) (command.Result, error) {
 	r, err := s.lookUp(a.env.Tx, q, id)
-	if err != nil || r.Job == nil || !takes(r.Job) {
+	if err != nil || r.Job == nil || states&StateBits(r.State) == 0 {
+		return command.Result{Code: command.Accepted}, err
+	}
+	if has, err := q.hasNews(a.env, r.Job, seen); has || err != nil {
 		return command.Result{Code: command.Accepted}, err
 	}
 	a.take(r.Job)

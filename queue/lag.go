@@ -41,12 +41,12 @@ func (j *Job) hasExpired(t *timeline.Timeline, now int64) bool {
 }
 
 func (j *Job) expiresWithLeaps(t *timeline.Timeline) int64 {
-	return j.ExpiresAt() - j.expiryShift + t.Shift(j.ID.Seq)
+	return j.ExpiresAt() - j.expiryShift + t.Shift(j.payloadCameAt())
 }
 
 // shiftExpiry stores a waiting job again, with the expiry that the leaps give it.
 func (q *queueState) shiftExpiry(env *Env, r Record) error {
 	err := q.remove(env.Tx, r)
-	r.expiryShift = q.timeline.Shift(r.ID.Seq)
+	r.expiryShift = q.timeline.Shift(r.payloadCameAt())
 	return errors.Join(err, q.insert(env.Tx, r.Job, r.State, r.Place()))
 }

@@ -10,10 +10,14 @@ import (
 
 // promoteMany makes the listed jobs ready that are delayed. They get the places that they would get when due.
 // A job that is set aside goes on waiting. So does a parent, because an early time-out would cancel its children.
+// With To, so does a job whose payload or wait came after that counter.
 func (q *queueState) promoteMany(env *Env, c *command.Command) (command.Result, error) {
 	return q.eachListed(env, c, IsDelayed, func(r Record) (command.Result, error) {
 		if r.isAside() || r.Awaits.Kind == ChildrenStep || (r.Awaits.Kind == SignalStep && c.SparesWaits) {
 			return failure(command.Unmet)
+		}
+		if has, err := q.hasNews(env, r.Job, c.To); has || err != nil {
+			return changed, err
 		}
 		return command.Result{Code: command.Accepted}, q.endDelayNow(env, r)
 	})

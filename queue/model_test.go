@@ -451,7 +451,7 @@ func (m *model) retry(q *modelQueue, c *command.Command, o observed) command.Res
 	if old == nil {
 		return command.Result{Code: command.Failure}
 	}
-	if other := m.holder(q, old.options.UniqueKey); other != nil {
+	if other := m.rival(old); other != nil {
 		return command.Result{Code: command.Failure, Duplicate: true, Job: other.id}
 	}
 	if m.refusesRetry(old, c) {

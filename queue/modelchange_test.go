@@ -78,7 +78,7 @@ func (m *model) deleteMany(q *modelQueue, c *command.Command, o observed) comman
 		}
 		r.Next++
 		for _, j := range slices.Clone(m.jobs) {
-			isSpared := c.To > 0 && o.seen.job.replacements > o.seen.replacements
+			isSpared := c.To > 0 && o.seen.hasNews()
 			if j.queue == q && j.id.String() == id && c.States&(1<<j.place) != 0 && !isSpared && a.take(j) {
 				m.discard(j)
 				r.Count++
@@ -116,7 +116,7 @@ func (m *model) retryAll(q *modelQueue, c *command.Command, o observed) command.
 		m.marks[r.Next] = last
 	}
 	for _, j := range found {
-		if m.holder(q, j.options.UniqueKey) != nil {
+		if m.rival(j) != nil {
 			continue
 		}
 		if m.refusesRetry(j, c) {

@@ -23,10 +23,11 @@ func (m *model) moveListed(q *modelQueue, c *command.Command, o observed) comman
 		case i < 0 || !a.take(jobs[i]) || jobs[i].isAside():
 		case jobs[i].awaits != nil && jobs[i].awaits.family != nil:
 		case jobs[i].awaits != nil && jobs[i].awaits.kind == "signal" && c.SparesWaits:
+		case c.To > 0 && o.seen.hasNews():
 		case c.Op == command.PromoteMany:
 			m.ready(jobs[i])
 			r.Count++
-		case m.holder(q, jobs[i].options.UniqueKey) != nil:
+		case m.rival(jobs[i]) != nil:
 		case m.refusesRetry(jobs[i], c):
 			r.Code = command.Full
 			return r

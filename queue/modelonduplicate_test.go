@@ -42,7 +42,7 @@ func (m *model) replace(j *modelJob, c *command.Command, o command.Options, how 
 	q.replacements++
 	j.replacements++
 	j.payload, j.origin = string(c.Payload), c.Origin
-	j.options.Name, j.options.Tags = o.Name, o.Tags
+	j.options.Name, j.options.Tags, j.options.OnDuplicate = o.Name, o.Tags, o.OnDuplicate
 	if j.options.Expires = o.Expires; o.Expires > 0 {
 		age := min(max(m.now-j.id.Millis, 0), (command.MaxTime - o.Expires).Milliseconds())
 		j.options.Expires += time.Duration(age) * time.Millisecond
@@ -66,6 +66,14 @@ func (m *model) debounce(j *modelJob, delay int64) {
 	if delay == 0 {
 		m.ready(j)
 	}
+}
+
+// rival returns the job whose key keeps a job from being retried.
+func (m *model) rival(j *modelJob) *modelJob {
+	if j.options.OnDuplicate != command.KeepFirst {
+		return m.owner(j.queue, j.options.UniqueKey)
+	}
+	return m.holder(j.queue, j.options.UniqueKey)
 }
 
 func (j *modelJob) succeed(holder *modelJob) {

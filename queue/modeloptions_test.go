@@ -140,7 +140,7 @@ func (m *model) admit(q *modelQueue, c *command.Command, options command.Options
 	if other != nil && other.id == options.TakesKeyFrom {
 		other = nil
 	}
-	options.TakesKeyFrom, options.OnDuplicate = command.JobID{}, command.KeepFirst
+	options.TakesKeyFrom = command.JobID{}
 	each := modelEach(c, options, len(payloads))
 	large := func(p string) bool { return q.limits.payload > 0 && uint64(len(p)) > q.limits.payload }
 	switch {

@@ -28,7 +28,7 @@ func (m *model) runAgain(q *modelQueue, c *command.Command, o observed) command.
 	if c.Op == command.Correct {
 		old.payload, old.corrected = string(c.Payload), true
 	}
-	switch other := m.holder(q, old.options.UniqueKey); {
+	switch other := m.rival(&old); {
 	case old.corrected && q.limits.payload > 0 && uint64(len(old.payload)) > q.limits.payload:
 		return command.Result{Code: command.TooLarge}
 	case other != nil:

@@ -43,6 +43,7 @@ func (q *queueState) replacePayload(
 	own := *r.options
 	own.Name = o.Name
 	own.Tags = o.Tags
+	own.OnDuplicate = o.OnDuplicate // so its retry does not overtake a later holder either
 	own.Expires = o.Expires
 	if o.Expires > 0 { // a job's counts from its id
 		age := min(max(env.Now-r.ID.Millis, 0), (command.MaxTime - o.Expires).Milliseconds())
@@ -52,6 +53,7 @@ func (q *queueState) replacePayload(
 	r.Payload = c.Payload
 	r.PushedBy = c.Origin
 	r.replacedAt = env.next()
+	r.expiryShift = 0
 	r.options = &own
 	q.gauges.Bytes += uint64(added)
 	q.counters.Replaced++

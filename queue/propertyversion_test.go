@@ -15,10 +15,11 @@ type modelSight struct {
 	place        modelPlace
 	kind, wait   string
 	replacements int
+	attempts     uint64
 }
 
 func sightOf(j *modelJob) modelSight {
-	s := modelSight{job: j, place: j.place, replacements: j.replacements}
+	s := modelSight{job: j, place: j.place, replacements: j.replacements, attempts: j.attempts}
 	if j.awaits != nil {
 		s.kind, s.wait = j.awaits.kind, j.awaits.name
 	}
@@ -26,6 +27,9 @@ func sightOf(j *modelJob) modelSight {
 }
 
 func (s *modelSight) isOutdated() bool { return *s != sightOf(s.job) }
+
+// hasNews is true only for a payload: no job begins a wait within changeAsSeen.
+func (s *modelSight) hasNews() bool { return s.job.replacements > s.replacements }
 
 // changeAsSeen looks at a job, lets something happen that may change it, and sends a command for what it has seen.
 func (p *pair) changeAsSeen(t *rapid.T) {
@@ -60,6 +64,7 @@ func (p *pair) changeAsSeen(t *rapid.T) {
 		&command.Command{Op: command.Delete, Job: j.id, Version: version},
 		&command.Command{Op: command.DeleteMany, Items: items, States: 31, To: counter},
 		&command.Command{Op: command.PromoteMany, Items: items, Job: j.id, Version: version},
+		&command.Command{Op: command.PromoteMany, Items: items, To: counter},
 		&command.Command{Op: command.Signal, Job: j.id, Step: "s", Payload: []byte("7"), Version: version})
 	c.Queue = name
 	p.applySeen(c, observed{seen: &seen})

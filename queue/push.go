@@ -118,8 +118,8 @@ func (q *queueState) admitJobs(env *Env, c *command.Command, base *Job, payloads
 	if onDuplicate == command.Debounce && q.keys.HasLapsed(holder, env.Now) { // that bounds the wait
 		onDuplicate = command.Replace
 	}
-	if o := base.options; o != nil { // they belong to the push; the job does not keep them
-		o.TakesKeyFrom, o.OnDuplicate = command.JobID{}, command.KeepFirst
+	if o := base.options; o != nil { // it belongs to the push; the job does not keep it
+		o.TakesKeyFrom = command.JobID{}
 	}
 
 	each, ok := c.OptionsOfEach(base.Options())

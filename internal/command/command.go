@@ -85,7 +85,7 @@ type Command struct {
 	Backend     uint64 // Count: calls that failed with code 5
 	Output      string // what the attempt printed last
 	From        uint64 // Clear, RetryAll: Result.Next of the last command; schedules: the slot, unix milliseconds
-	To          uint64 // RetryAll: Result.To of the first command; Fire, Skip: the next slot; DeleteMany: a counter
+	To          uint64 // RetryAll: Result.To of the first command; Fire, Skip: the next slot; lists of ids: a counter
 	Time        int64  // cluster time, unix milliseconds
 	Options     []byte // Options.Encode; aliases the entry when decoded
 	Items       []byte // a tagged list. PushMany: payloads; ReportTasks: changes; others: ids. Aliases the entry

@@ -66,12 +66,12 @@
 //	SetLimits       queue, payload, delay  payload is a queue.Override, and delay how long it lasts; 0 ends it
 //	Clear           queue, from            deletes waiting jobs; answers where to resume
 //	Delete          queue, job, version    a running job is asked to stop
-//	DeleteMany      queue, items, states, to  deletes the listed jobs in those states, unless replaced after to
+//	DeleteMany      queue, items, states, to  deletes the listed jobs in those states, unless changed after to
 //	RetryAll        queue, reason, tag, text, delay, from, to  reads up to 1,000 failed jobs; answers where to resume
 //	RetryMany       queue, items, from start  retries the listed jobs that are failed
 //	Rerun           queue, job             retries a completed job whose payload was kept whole
 //	Correct         queue, job, payload, from start  retries a failed or completed job with that payload
-//	PromoteMany     queue, items, spares waits, job, version  makes the listed jobs ready that are delayed
+//	PromoteMany     queue, items, spares waits, job, version, to  makes the listed jobs ready that are delayed
 //	RemoveQueue     queue                  only if it has no jobs and no configuration declares it
 //	PauseSchedule   number                 it has no slots until it is resumed
 //	ResumeSchedule  number

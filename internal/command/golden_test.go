@@ -180,9 +180,9 @@ var controlling = []Command{
 	{Op: Pause, Text: "Invoice"},
 	{Op: Resume, Text: "Invoice"},
 	{Op: Push, Options: (&Options{UniqueKey: "u", OnDuplicate: Debounce}).Encode()},
-	{Op: Delete, Version: "0.ready"},
-	{Op: Signal, Version: "0.ready"},
-	{Op: PromoteMany, Job: JobID{1, 2}, Version: "7.delayed"},
+	{Op: Delete, Version: "0.ready.0"},
+	{Op: Signal, Version: "0.ready.0"},
+	{Op: PromoteMany, Job: JobID{1, 2}, Version: "7.delayed.0", To: 7},
 	{Op: DeleteMany, To: 7},
 }
 

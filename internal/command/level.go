@@ -176,7 +176,7 @@ var levels = []Features{
 			Accept: bits(tagRenews), Ack: bits(tagRenews), Touch: bits(tagRenews),
 			Push: bits(tagLock), Read: bits(tagCount), Pause: bits(tagText), Resume: bits(tagText),
 			AcceptAhead: bits(tagKey, tagCount, tagWorker, tagDelay, tagRenews),
-			PromoteMany: bits(tagSparesWaits, tagMillis, tagSeq, tagVersion),
+			PromoteMany: bits(tagSparesWaits, tagMillis, tagSeq, tagVersion, tagTo),
 			Delete:      bits(tagVersion), Signal: bits(tagVersion), DeleteMany: bits(tagTo),
 		},
 		Options:    bits(optionFailureNotice, optionOnDuplicate),
@@ -367,9 +367,6 @@ func (f *Features) Follows(r Rule) bool { return f.Rules.Has(uint64(r)) }
 
 // HasFailureNotices reports whether a push may ask for a notice of its job's failure.
 func (f *Features) HasFailureNotices() bool { return f.Options.Has(optionFailureNotice) }
-
-// SparesWaits reports whether a PromoteMany can pass over the jobs that wait for a signal.
-func (f *Features) SparesWaits() bool { return f.Commands[PromoteMany].Has(tagSparesWaits) }
 
 // ChecksVersions reports whether a command can spare a job that has changed since its sender saw it.
 func (f *Features) ChecksVersions() bool { return f.Commands[Delete].Has(tagVersion) }

@@ -135,3 +135,35 @@ func TestClearingMissesNoJobThatAPauseMoves(t *testing.T) {
 		n.Check()
 	}
 }
+
+func TestALeapMovesTheExpiryOfAPayloadThatCameDuringItsLag(t *testing.T) {
+	t.Parallel()
+	_, n, session := queuetest.NewClient(t, queue.Definition{VisibilityTimeout: time.Minute})
+	o := command.Options{UniqueKey: "k", OnDuplicate: command.Replace, Expires: time.Minute}
+	pushWith(n, "first", o)
+	n.State.BeginEntry(n.Env(), command.MayLag, 2, 0)
+	n.Now += 1000
+	pushWith(n, "last", o)
+	n.State.Leap(n.Env(), 600_000)
+	n.SetTime(600_000)
+	n.State.EndEntry(command.EndsLag)
+	n.Tick(n.Now)
+
+	if runs := n.Reserve("q", session, 2); len(runs) != 1 || string(runs[0].Payload) != "last" {
+		t.Errorf("%+v", runs)
+	}
+	n.Check()
+}
+
+func TestARetryTakesNoKeyFromALaterPayloadAfterUniqueFor(t *testing.T) {
+	t.Parallel()
+	c, n, session := queuetest.NewClient(t, queue.Definition{VisibilityTimeout: time.Hour})
+	o := command.Options{UniqueKey: "k", OnDuplicate: command.Debounce, UniqueFor: 10 * time.Second}
+	first := pushWith(n, "first", o)
+	n.Apply(queuetest.Settle(command.Fail, &n.Reserve("q", session, 1)[0]))
+	pushWith(n, "second", o)
+	n.Tick(n.Now + 11_000)
+
+	_, err := c.RetryFailed(t.Context(), "q", first.String())
+	queuetest.Want(t, "the retry", err, queue.ErrKeyTaken)
+}

@@ -14,21 +14,27 @@ import (
 // listedAtOnce is how many jobs one command lists. They may be all over the data file, and pushes wait meanwhile.
 const listedAtOnce = 250
 
-// RunNow makes delayed jobs ready, in the order of ids. It returns how many, also with an error, and skips jobs that
-// are gone, are in another state, or wait for a signal or for children. Errors: ErrUnknownQueue, those of
-// Proposer.
-func (o *Operator) RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error) {
-	if o.replica.Features().SparesWaits() {
-		n, _, err = o.proposeListed(ctx, command.Command{Op: command.PromoteMany, Queue: name, SparesWaits: true}, ids)
+// RunThese makes delayed jobs ready, in the order of ids. It returns how many, also with an error. It skips jobs that
+// are gone, are in another state, wait for children, or have got another wait or payload after seen, unless that is
+// zero. A wait for a signal goes on, unless timesOut. Errors: ErrUnknownQueue, those of Proposer.
+func (o *Operator) RunThese(
+	ctx context.Context, name string, timesOut bool, seen queue.Mark, ids []command.JobID,
+) (n uint64, err error) {
+	cmd := command.Command{Op: command.PromoteMany, Queue: name}
+	if o.replica.Features().ChecksVersions() {
+		cmd.SparesWaits, cmd.To = !timesOut, seen.Counter
+	}
+	if timesOut || cmd.SparesWaits {
+		n, _, err = o.proposeListed(ctx, cmd, ids)
 		return n, err
 	}
 
-	// The feature level lacks that field. So the node looks at the jobs itself, as late as it can.
+	// The feature level lacks those fields. So the node looks at the jobs itself, as late as it can.
 	for some := range slices.Chunk(ids, listedAtOnce) {
 		if some, err = o.withoutWaits(ctx, name, some); err != nil {
 			return n, err
 		}
-		moved, err := o.RunOrTimeOut(ctx, name, some)
+		moved, _, err := o.proposeListed(ctx, cmd, some)
 		n += moved
 		if err != nil {
 			return n, err
@@ -37,30 +43,18 @@ func (o *Operator) RunNow(ctx context.Context, name string, ids []command.JobID)
 	return n, nil
 }
 
-// RunOrTimeOut is RunNow, but a wait for a signal times out.
-func (o *Operator) RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (n uint64, err error) {
-	n, _, err = o.proposeListed(ctx, command.Command{Op: command.PromoteMany, Queue: name}, ids)
-	return n, err
-}
-
-// RunVersion is RunNow for one job, or RunOrTimeOut. It fails with ErrChanged if a version is given, and the job has
-// another.
+// RunVersion is RunThese for one job. It fails with ErrChanged if a version is given, and the job has another.
 func (o *Operator) RunVersion(ctx context.Context, name, id, version string, timesOut bool) (n uint64, err error) {
 	job, _ := command.ParseJobID(id) // an invalid id matches no job
 	cmd := command.Command{Op: command.PromoteMany, Queue: name, Job: job, SparesWaits: !timesOut}
 	if err := o.replica.expect(ctx, &cmd, version); err != nil {
 		return 0, err
 	}
-
-	switch ids := []command.JobID{job}; {
-	case cmd.Version != "":
-		n, _, err = o.proposeListed(ctx, cmd, ids)
-		return n, err
-	case timesOut:
-		return o.RunOrTimeOut(ctx, name, ids)
-	default:
-		return o.RunNow(ctx, name, ids)
+	if cmd.Version == "" {
+		return o.RunThese(ctx, name, timesOut, queue.Mark{}, []command.JobID{job})
 	}
+	n, _, err = o.proposeListed(ctx, cmd, []command.JobID{job})
+	return n, err
 }
 
 // withoutWaits returns those of the jobs that are delayed, and wait for no signal.
@@ -121,12 +115,12 @@ func (o *Operator) proposeListed(
 }
 
 // DeleteThese deletes the listed jobs that are in one of the states, which come from queue.StateBits. A job stays
-// whose payload was replaced after seen, unless that is zero. It returns how many, also with an error.
+// that has got another wait or payload after seen, unless that is zero. It returns how many, also with an error.
 func (o *Operator) DeleteThese(
 	ctx context.Context, name string, states uint64, seen queue.Mark, ids []command.JobID,
 ) (n uint64, err error) {
 	cmd := command.Command{Op: command.DeleteMany, Queue: name, States: states}
-	if o.replica.Features().ChecksVersions() { // below that level, no push replaces
+	if o.replica.Features().ChecksVersions() {
 		cmd.To = seen.Counter
 	}
 	n, _, err = o.proposeListed(ctx, cmd, ids)

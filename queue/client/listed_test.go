@@ -22,9 +22,9 @@ func TestRunNowTakesAnyNumberOfJobs(t *testing.T) {
 		ids = append(ids, id)
 	}
 
-	_, err := c.RunNow(t.Context(), "other", ids)
+	_, err := c.RunThese(t.Context(), "other", false, queue.Mark{}, ids)
 	queuetest.Want(t, "an unknown queue", err, queue.ErrUnknownQueue)
-	moved, err := c.RunNow(t.Context(), "q", ids)
+	moved, err := c.RunThese(t.Context(), "q", false, queue.Mark{}, ids)
 	if g := n.Stats("q").Gauges; err != nil || moved != command.MaxRecords+1 || g.Ready != moved+1 || g.Delayed != 0 {
 		t.Errorf("%d, %v, %+v", moved, err, g)
 	}
@@ -46,11 +46,11 @@ func TestAWaitForASignalTimesOutOnlyOnRequest(t *testing.T) {
 			n.Apply(suspend)
 		}
 
-		moved, err := c.RunNow(t.Context(), "q", ids)
+		moved, err := c.RunThese(t.Context(), "q", false, queue.Mark{}, ids)
 		if g := n.Stats("q").Gauges; err != nil || moved != 1 || g.Delayed != 1 {
 			t.Errorf("level %d: %d, %v, %+v", level, moved, err, g)
 		}
-		if moved, err := c.RunOrTimeOut(t.Context(), "q", ids[1:]); err != nil || moved != 1 {
+		if moved, err := c.RunThese(t.Context(), "q", true, queue.Mark{}, ids[1:]); err != nil || moved != 1 {
 			t.Errorf("level %d, on request: %d, %v", level, moved, err)
 		}
 	}

@@ -26,8 +26,8 @@ func (r *Replica) expect(ctx context.Context, cmd *command.Command, version stri
 		return err
 	}
 	return r.Consult(func(state *queue.Reader, tx *storage.Tx) error {
-		switch j, err := state.Job(tx, cmd.Queue, cmd.Job, r.Now()); {
-		case errors.Is(err, queue.ErrNoJob): // the command will say so
+		switch j, _, err := state.Follow(tx, cmd.Queue, cmd.Job, r.Now()); {
+		case errors.Is(err, queue.ErrNoJob), err == nil && j.ID != cmd.Job && cmd.Op != command.Signal: // it will fail
 			return nil
 		case err == nil && j.HasChanged(version):
 			return queue.ErrChanged

@@ -19,8 +19,7 @@ type Changer interface {
 	RetryThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
 	RestartThese(ctx context.Context, name string, ids []command.JobID) (n, skipped uint64, err error)
 	DeleteThese(ctx context.Context, name string, states uint64, seen queue.Mark, ids []command.JobID) (uint64, error)
-	RunNow(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
-	RunOrTimeOut(ctx context.Context, name string, ids []command.JobID) (n uint64, err error)
+	RunThese(ctx context.Context, name string, timesOut bool, seen queue.Mark, ids []command.JobID) (uint64, error)
 	ReturnAhead(ctx context.Context, name string)
 }
 
@@ -39,7 +38,7 @@ const (
 // Changed counts the jobs of one Change.
 type Changed struct {
 	Count   uint64
-	Skipped uint64 // they have another state or payload by then, go on waiting, are handled children, or their key is taken
+	Skipped uint64 // they have another state, wait or payload by then, go on waiting, are handled children, or their key is taken
 }
 
 // One Change takes at most changedAtOnce jobs, which fill two of the client's commands. It sends the commands of
@@ -80,7 +79,8 @@ func (s *Searcher) Change(ctx context.Context, a Action, q Query, from *Cursor) 
 		return c, p, err
 	}
 
-	c, err = s.changeAll(ctx, a, &q, sl.Until, chosen)
+	seen := queue.Mark{Counter: min(sl.Until.Counter, sl.counter)} // the mark of another node may be ahead of this one
+	c, err = s.changeAll(ctx, a, &q, seen, chosen)
 	return c, sl.Progress, err
 }
 
@@ -137,10 +137,8 @@ func (s *Searcher) changeThese(
 		one.Count, one.Skipped, err = s.retry(ctx, a, q, name, ids)
 	case DeleteJobs:
 		one.Count, err = s.backend.DeleteThese(ctx, name, queue.StateBits(q.States[0]), seen, ids)
-	case RunJobs:
-		one.Count, err = s.backend.RunNow(ctx, name, ids)
-	case TimeOutJobs:
-		one.Count, err = s.backend.RunOrTimeOut(ctx, name, ids)
+	case RunJobs, TimeOutJobs:
+		one.Count, err = s.backend.RunThese(ctx, name, a == TimeOutJobs, seen, ids)
 	}
 
 	if err == nil || errors.Is(err, queue.ErrUnknownQueue) { // a queue that was removed meanwhile has none of them

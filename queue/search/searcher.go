@@ -146,6 +146,7 @@ func (s *Searcher) begin(ctx context.Context, q Query, from *Cursor) (*slice, er
 	}
 	err := s.marker.Marked(func(state *queue.Reader, now queue.Mark) {
 		sl.at, sl.now = Cursor{State: q.states()[0], Until: now, Newest: q.Newest}, now.Time
+		sl.counter = now.Counter
 		sl.chooseQueues(state)
 	})
 	if from != nil {

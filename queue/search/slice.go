@@ -39,11 +39,12 @@ type slice struct {
 	queues      []queue.Summary // those with candidates
 	oldestFirst bool            // also among failed and completed jobs
 
-	now   int64 // cluster time at its beginning
-	at    Cursor
-	lasts time.Duration
-	end   time.Duration // on the clock; 0 until a job was read
-	busy  error         // why it has ended early
+	now     int64  // cluster time at its beginning
+	counter uint64 // of this node's copy, then
+	at      Cursor
+	lasts   time.Duration
+	end     time.Duration // on the clock; 0 until a job was read
+	busy    error         // why it has ended early
 }
 
 // chooseQueues lists the queues that have candidates. It runs under the state's lock.

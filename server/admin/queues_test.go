@@ -206,7 +206,7 @@ func TestQueues(t *testing.T) {
 		},
 		{"head", request("HEAD", api.ListQueues.Path+"/mail", "", ""), 200, "", ""},
 		{"peek", get(jobs), 200, `{"queue":"mail","state":"ready","jobs":[{"id":"1767323045000-6","queue":"mail",` +
-			`"name":"","group":"","state":"ready","version":"0.ready","waits_for":"",` +
+			`"name":"","group":"","state":"ready","version":"0.ready.1","waits_for":"",` +
 			`"payload":"mail ready 0-0 100",` +
 			`"pushed_at":"2026-01-02T03:04:05Z",`, ""},
 		{"peek has more", get(jobs), 200, `}],"next_cursor":"77-78"}`, ""},

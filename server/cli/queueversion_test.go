@@ -72,5 +72,8 @@ func TestADeletionSaysWhatHasChanged(t *testing.T) {
 	n.reserve()
 	deletion("?version="+second, 409, "it is running now")
 	n.settle(command.Release, "again", 0)
-	deletion("?version="+second, 200, `"count":1`)
+	deletion("?version="+second, 409, "it has had another attempt")
+	j, err := n.Job(t.Context(), "q", id)
+	n.machine.OK(err)
+	deletion("?version="+j.Version(), 200, `"count":1`)
 }

@@ -126,7 +126,7 @@ final class NodeQueue
      */
     public function delete(string $queue, string $id, ?string $version): bool
     {
-        for ($until = time() + self::PATIENCE; time() < $until; usleep(250_000)) {
+        for ($until = time() + self::PATIENCE; time() < $until;) {
             $code = $version === null
                 ? $this->node->delete($queue, $id)
                 : $this->node->deleteVersion($queue, $id, $version)->code;
@@ -142,7 +142,11 @@ final class NodeQueue
             if ($job->isAccepted() && $job->fields['state'] === 'completed') {
                 return false;
             }
-            $version = $version === null ? null : $now; // a delayed job may have become ready
+            if ($version === null || $now === $version) {
+                usleep(250_000);
+            } else { // a delayed job has become ready
+                $version = $now;
+            }
         }
 
         throw new RuntimeException("pogod could not delete job $id of $queue.");

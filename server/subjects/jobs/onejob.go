@@ -33,7 +33,7 @@ func readEarlyRun(body []byte) (asked api.EarlyRun, err error) {
 	return asked, nil
 }
 
-// runJob makes one delayed job ready. It may be asked for again: a job that is ready already is no error.
+// runJob makes one delayed job ready. Without a version, a job that is ready already is no error.
 func (h *jobs) runJob(c *call.Call, asked api.EarlyRun) (api.Pushed, error) {
 	if asked.TimeOutWaits {
 		c.Record(api.TimeOutWaits, true)
@@ -84,6 +84,8 @@ func (h *jobs) withChange(c *call.Call, id, version string, err error) error {
 		return fmt.Errorf("%w: it now waits for its children %q", err, j.Awaits.Name)
 	case j.Awaits.Name != "":
 		return fmt.Errorf("%w: it now sleeps in %q", err, j.Awaits.Name)
+	case j.WasIn(version):
+		return fmt.Errorf("%w: it has had another attempt", err)
 	case j.State == queue.IsReserved:
 		return fmt.Errorf("%w: it is running now", err)
 	default:
