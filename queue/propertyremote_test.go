@@ -161,7 +161,9 @@ func (p *pair) replaceRunning(t *rapid.T) {
 	name := old.queue.name
 	p.apply(&command.Command{Op: command.Delete, Queue: name, Job: old.id})
 
-	r := p.apply(&command.Command{Op: command.Push, Queue: name, Options: old.options.Encode()})
+	options := old.options
+	options.OnDuplicate = command.KeepFirst // as for each job of a schedule
+	r := p.apply(&command.Command{Op: command.Push, Queue: name, Options: options.Encode()})
 	if r.Code == command.Accepted && !r.Duplicate {
 		p.m.OK(p.m.State.DelayReplacement(p.m.Env(), name, r.Job))
 		p.model.delayReplacement(p.model.jobs[len(p.model.jobs)-1])
