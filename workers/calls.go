@@ -163,6 +163,7 @@ func (rs *Runners) Closed(c *link.Conn) {
 	l.request.stopWaiting()
 	a := l.running
 	interrupted := a != nil && rs.attempts.State(a).Interrupted != nil
+	isUnseen := a != nil && c.HasLeftUnread && l.request.frame == c.Frames && isSmall(&a.Delivery)
 	needsReason := len(l.kept.held) > 0 || a != nil && !interrupted
 	rs.mu.Unlock()
 
@@ -179,6 +180,8 @@ func (rs *Runners) Closed(c *link.Conn) {
 	switch {
 	case a == nil:
 		return
+	case isUnseen: // a process that was killed in its wait keeps its socket until it has ended
+		cause = command.Unstarted
 	case interrupted, hasExited && !rs.cfg.Attempts.Settling(a.Delivery.Lease):
 		proctree.Kill(a.PID, a.Delivery.Lease)
 	case !hasExited:
@@ -186,3 +189,7 @@ func (rs *Runners) Closed(c *link.Conn) {
 	}
 	rs.finish(a, cause, reason)
 }
+
+// isSmall reports whether reading a delivery cannot have ended its process. One that can must count as a crash, or it
+// would be delivered without end.
+func isSmall(d *queue.Delivery) bool { return d.Shelved == 0 && len(d.Payload) <= link.InlineAnswer }

@@ -75,6 +75,7 @@ func (r *reader) read(b []byte) (int, error) {
 	case err != nil:
 		return 0, err
 	case r.err != nil:
+		r.c.HasLeftUnread = errors.Is(r.err, syscall.ECONNRESET)
 		return 0, &net.OpError{Op: "read", Net: "unix", Err: r.err}
 	case r.n == 0:
 		return 0, io.EOF

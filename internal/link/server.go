@@ -59,6 +59,8 @@ type Conn struct {
 	Frames uint64
 	// BeforeNext is called once, before the next frame is served. Only Serve may set it.
 	BeforeNext func()
+	// HasLeftUnread says that the peer has closed without reading all of its last answer. Only Closed may read it.
+	HasLeftUnread bool
 
 	nc   *net.UnixConn
 	raw  syscall.RawConn // of nc
