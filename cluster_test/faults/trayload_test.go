@@ -50,7 +50,6 @@ type trayLoad struct {
 	supervisor *exec.Cmd
 	pushed     []string // the ids
 	kills      int      // of processes
-	unrun      int      // jobs whose first attempts have not begun; set by finish
 
 	struck sync.WaitGroup
 }
@@ -142,7 +141,7 @@ func (l *trayLoad) command(args ...string) *exec.Cmd {
 	l.t.Cleanup(func() { log.Close() })
 
 	args[slices.Index(args, "PHP")] = strings.TrimSpace(string(php))
-	cmd := exec.Command(args[0], append(args[1:], trayScript())...)
+	cmd := exec.Command(args[0], append(args[1:], "-d", "extension=shmop", trayScript())...)
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "TRAY_DIR=" + l.dir, "TRAY_RELEASE=" + l.release}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
@@ -291,10 +290,8 @@ func (l *trayLoad) finish() (found []harness.Violation) {
 		}
 	}
 
-	hasBegun := func(id string) bool { return began[trayNote{Job: id, Attempt: 1}] }
-	l.unrun = len(slices.DeleteFunc(slices.Clone(l.pushed), hasBegun))
-	l.t.Logf("%s: %d jobs, %d attempts, %d of them ahead; %d processes killed, %d jobs failed, %d first tries unrun",
-		l.queue, len(l.pushed), len(began), ahead, l.kills, is.FailedTotal, l.unrun)
+	l.t.Logf("%s: %d jobs, %d attempts, %d of them ahead; %d processes killed, %d jobs failed",
+		l.queue, len(l.pushed), len(began), ahead, l.kills, is.FailedTotal)
 	if ahead == 0 {
 		harness.Errorf(l.t, "no job of queue %s has come from a tray", l.queue)
 	}

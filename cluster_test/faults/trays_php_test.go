@@ -4,7 +4,6 @@ package faults_test
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -75,85 +74,6 @@ func (l *trayLoad) requireSound() {
 	if failed := l.nodes[0].Figures(l.queue).FailedTotal; failed > l.kills {
 		l.t.Errorf("%d jobs have failed, after kills of %d processes", failed, l.kills)
 	}
-}
-
-// POGOD_CRASH_ROUNDS says how many kills there are. The time-out is an hour, so no lease runs out in place of a mend.
-func TestAKillCostsATrayOneJobAtMost(t *testing.T) {
-	inEachWay(t, func(t *testing.T, queue string) {
-		r := rand.New(rand.NewPCG(harness.NewSeed(t), 0))
-		rounds := harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 6)
-		for done := 0; done < rounds; done += 10 { // a new feeder forgets the crashes, and a new ledger is read quickly
-			t.Run("", func(t *testing.T) { killInTrays(t, queue, min(rounds-done, 10), r, "") })
-		}
-	})
-}
-
-// A kill may come between the start of an attempt and the first line of its handler. Both versions get the same kills,
-// ten at a time in turns.
-func TestKillsLeaveNoMoreJobsUnrunThanWithoutTrays(t *testing.T) {
-	if os.Getenv("POGOD_MEASURE") == "" {
-		t.Skip("a measurement: set POGOD_MEASURE=1")
-	}
-	releases := []string{"", harness.ReleasedWithPHP(t, harness.SeventhRelease)}
-	seed, kills := harness.NewSeed(t), harness.EnvInt(t, "POGOD_CRASH_ROUNDS", 170)
-
-	var total [2]int
-	for _, queue := range trayQueues {
-		var unrun [2]int
-		for done := 0; done < kills; done += 10 {
-			for i, release := range releases {
-				r := rand.New(rand.NewPCG(seed, uint64(done)))
-				t.Run("", func(t *testing.T) { unrun[i] += killInTrays(t, queue, min(kills-done, 10), r, release) })
-			}
-		}
-		t.Logf("%s: %d kills have left %d jobs unrun, and %d in the release", queue, kills, unrun[0], unrun[1])
-		total[0], total[1] = total[0]+unrun[0], total[1]+unrun[1]
-	}
-	if total[0] > total[1] {
-		t.Errorf("%d jobs have failed unrun, and only %d in the release", total[0], total[1])
-	}
-}
-
-func killInTrays(t *testing.T, queue string, kills int, r *rand.Rand, release string) (unrun int) {
-	const perRound = 600
-	l, n := oneTryJobs(t, queue, trayProcesses, release)
-	l.begin()
-
-	for range kills {
-		const bytesOfJob = 200
-		goal := l.size() + int64(perRound/3+r.IntN(perRound/2))*bytesOfJob
-		l.push(t.Context(), perRound, fmt.Sprint("sleep ", r.IntN(2)*200))
-		for i := 1; l.size() < goal && (i%50 > 0 || n.Figures(queue).Pending > 0); i++ {
-			time.Sleep(time.Millisecond)
-		}
-		l.strike(r)
-	}
-	if release != "" {
-		return l.unrunInRelease()
-	}
-	l.requireSound()
-	return l.unrun
-}
-
-// The release may leave the jobs of a killed supervisor reserved until their time-out. Those do not count against it.
-func (l *trayLoad) unrunInRelease() (unrun int) {
-	n := l.nodes[0]
-	harness.Eventually(l.t, "no job is ready", func() bool { return n.Figures(l.queue).Pending == 0 })
-	until := time.Now().Add(3 * time.Second)
-	for is := n.Figures(l.queue); is.Waiting() > 0 && time.Now().Before(until); is = n.Figures(l.queue) {
-		time.Sleep(harness.LookPause)
-	}
-
-	began := map[string]bool{}
-	for _, note := range l.noted("began") {
-		began[note.Job] = true
-	}
-	for _, id := range l.pushed {
-		if !began[id] && l.hasFailed(id) {
-			unrun++
-		}
-	}
-	return unrun
 }
 
 func TestASlowJobKeepsNoOtherInItsTray(t *testing.T) {

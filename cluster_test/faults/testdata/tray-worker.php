@@ -20,6 +20,8 @@ $dir = getenv('TRAY_DIR');
 $queue = basename($dir);
 $ledger = fopen("$dir/ledger", 'a');
 $hasOneTry = file_exists("$dir/one-try");
+$entries = file_exists("$dir/entries") ? shmop_open((int) file_get_contents("$dir/entries"), 'w', 0, 0) : null;
+$slot = $entries ? getmypid() * 32 % shmop_size($entries) : 0;
 
 function isAhead(): bool
 {
@@ -33,7 +35,10 @@ function isAhead(): bool
     return $hasNotes = $hasNotes || preg_grep('/progress\.tray-|memfd:tray/', $files);
 }
 
-$handle = static function (Job $job) use ($dir, $ledger, $hasOneTry, $release): void {
+$handle = static function (Job $job) use ($dir, $ledger, $hasOneTry, $release, $entries, $slot): void {
+    if ($entries && $job->attempts === 1) {
+        shmop_write($entries, "$job->job\0", $slot);
+    }
     if ($hasOneTry && $job->attempts > 1) { // as Laravel decides
         $job->fail('it has no try left');
 
