@@ -51,8 +51,8 @@ var (
 	DeleteJob = del[Removed](v1+"/queues/{queue}/jobs/{job}", Operators|App, Route{
 		ID: "deleteJob", Tag: "queues", Summary: "Delete a job, or ask a running one to stop",
 		Description: "That cancels its children that have not ended, and theirs. Those of a failed job go on.",
-		Query:       []Parameter{ifVersion},
-		Relayed:     true, Problems: []int{400, 404, 409, 504},
+		Query:       []Parameter{ifVersion}, AppQuery: []string{ifVersion.Name},
+		Relayed: true, Problems: []int{400, 404, 409, 504},
 	})
 	RunJob = post[EarlyRun, Pushed](v1+"/queues/{queue}/jobs/{job}/run", Operators, Route{
 		ID: "runJob", Tag: "queues", Summary: "Make a delayed job ready now",

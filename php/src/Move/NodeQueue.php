@@ -126,14 +126,16 @@ final class NodeQueue
      */
     public function delete(string $queue, string $id, ?string $version): bool
     {
+        $said = '';
         for ($until = time() + self::PATIENCE; time() < $until;) {
-            $code = $version === null
-                ? $this->node->delete($queue, $id)
-                : $this->node->deleteVersion($queue, $id, $version)->code;
-            if ($code === Code::ACCEPTED) {
+            $answer = $version === null
+                ? new Answer($this->node->delete($queue, $id))
+                : $this->node->deleteVersion($queue, $id, $version);
+            if ($answer->isAccepted()) {
                 return true;
             }
 
+            $said = $answer->message;
             $job = $this->node->job($queue, $id);
             $now = $job->fields['version'] ?? $version;
             if ($job->says('gone') || ($version !== null && (int) $now !== (int) $version)) { // the payload's part
@@ -149,7 +151,7 @@ final class NodeQueue
             }
         }
 
-        throw new RuntimeException("pogod could not delete job $id of $queue.");
+        throw new RuntimeException(rtrim("pogod could not delete job $id of $queue. $said"));
     }
 
     /** @return array<string, mixed>|null for a job that was retried, the new one */
