@@ -8,6 +8,7 @@ import { children } from "./children.js";
 import { demo } from "./demo.js";
 import { figures } from "./figures.js";
 import { free } from "./free.js";
+import { gestures } from "./gestures.js";
 import { limits } from "./limits.js";
 import { lists } from "./lists.js";
 import { locks } from "./locks.js";
@@ -17,6 +18,7 @@ import { progress } from "./progress.js";
 import { questions } from "./questions.js";
 import { retry } from "./retry.js";
 import { scheduled } from "./scheduled.js";
+import { steady } from "./steady.js";
 import { steps } from "./steps.js";
 import { fleet, supervised } from "./supervisors.js";
 import { timing } from "./timing.js";
@@ -45,6 +47,8 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   scheduled   --task NAME --reason TEXT
   questions   VIEW --queue NAME [--screenshots DIRECTORY]
   lists       VIEW [--screenshots DIRECTORY]
+  gestures    --name double-click | double-tap | held-enter
+  steady      [--screenshots DIRECTORY]
   views       VIEW... [--all] [--screenshots DIRECTORY]
   signed-out  VIEW... --secret TEXT
   link        VIEW --link LINK
@@ -73,6 +77,8 @@ const checks = {
 	scheduled,
 	questions,
 	lists,
+	gestures,
+	steady,
 	views,
 	"signed-out": signedOut,
 	link,
@@ -125,6 +131,7 @@ function readArguments() {
 	const read = (file) => file && readFileSync(file, "utf8").trim();
 	return {
 		...values,
+		checkName: positionals[0],
 		check: checks[positionals[0]],
 		views,
 		origins: values.origin,
@@ -160,12 +167,8 @@ async function run(browser, options) {
 }
 
 const options = readArguments();
-if (
-	!options.check ||
-	!options.url ||
-	(![retry, trail, locks, limits, namePause, scheduled, foreign, demo, pictures].includes(options.check) &&
-		options.views.length === 0)
-) {
+const needsView = new RegExp(`^  ${options.checkName} +VIEW`, "m").test(usage);
+if (!options.check || !options.url || (needsView && options.views.length === 0)) {
 	console.error(usage);
 	process.exit(2);
 }

@@ -7,6 +7,7 @@ import { followClock, sentence } from "./format.js";
 import { usePlace } from "./place.js";
 import { calmly, often, usePoll, useSeconds } from "./poll.js";
 import { Overlays } from "./parts/action.js";
+import { guardGestures } from "./parts/gesture.js";
 import { html } from "./parts/html.js";
 import { Card, Empty, Heading, Missing, Note } from "./parts/layout.js";
 import { Navigation } from "./parts/navigation.js";
@@ -169,4 +170,5 @@ function Unknown() {
 }
 
 document.body.replaceChildren();
+guardGestures();
 render(html`<${App} />`, document.body);

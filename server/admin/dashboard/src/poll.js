@@ -101,16 +101,3 @@ export function useSeconds() {
 		return () => clearInterval(timer);
 	}, []);
 }
-
-/**
- * Whether the pointer or the keyboard is in an element. A list keeps its order meanwhile, or a button could move to
- * another row just before it is pressed.
- * @param {Element | null} element
- * @returns {boolean}
- */
-export function inUse(element) {
-	if (!element) return false;
-
-	const pointed = matchMedia("(hover: hover)").matches && element.matches(":hover");
-	return pointed || !!element.querySelector(":focus-visible");
-}

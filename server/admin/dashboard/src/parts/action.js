@@ -73,8 +73,6 @@ export function Action({ verb, of, act, ask, style, children }) {
 
 	/** @returns {Promise<void>} */
 	async function run() {
-		if (busy) return;
-
 		setBusy(true);
 		try {
 			showMessage(await act());
@@ -94,8 +92,9 @@ export function Action({ verb, of, act, ask, style, children }) {
 			<button class=${style === "primary" ? style : "danger"} onClick=${() => (close(), run())}>${verb}</button>
 		</div>`;
 
+	const press = ask ? () => openDialog(question) : run;
 	return html`<button class=${style} aria-label=${of && `${verb} ${of}`} title=${children ? verb : undefined}
-			aria-disabled=${busy} onClick=${ask ? () => openDialog(question) : run}>
+			aria-disabled=${busy} onClick=${busy ? undefined : press}>
 		${children ?? verb}
 	</button>`;
 }

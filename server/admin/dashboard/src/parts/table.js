@@ -1,7 +1,7 @@
 import { useRef } from "preact/hooks";
 import { here } from "../address.js";
 import { count } from "../format.js";
-import { inUse } from "../poll.js";
+import { inUse, rowsUpToHand } from "./hand.js";
 import { html } from "./html.js";
 
 /**
@@ -15,6 +15,8 @@ import { html } from "./html.js";
  */
 
 /**
+ * While it is in use, its rows keep their order. One that has gone stays without its buttons, if its going would move
+ * the row under the hand.
  * @template Row
  * @param {object} props
  * @param {string} props.label
@@ -27,12 +29,16 @@ import { html } from "./html.js";
 export function Table({ label, columns, rows, id, order }) {
 	const shown = columns.filter((column) => column !== false);
 	const body = useRef(/** @type {Element | null} */ (null));
-	const places = useRef(/** @type {Map<string, number>} */ (new Map()));
+	const drawn = useRef(/** @type {[string, Row][]} */ ([]));
 
-	/** @param {Row} row @returns {number} */
-	const place = (row) => places.current.get(id(row)) ?? places.current.size;
-	const ordered = inUse(body.current) ? [...rows].sort((a, b) => place(a) - place(b)) : rows;
-	places.current = new Map(ordered.map((row, i) => [id(row), i]));
+	const entries = rows.map((row) => /** @type {[string, Row]} */ ([id(row), row]));
+	const present = new Map(entries);
+	const gone = drawn.current.slice(0, rowsUpToHand(body.current)).filter(([key]) => !present.has(key));
+	const places = new Map(drawn.current.map(([key], i) => [key, i]));
+	/** @param {[string, Row]} entry @returns {number} */
+	const place = ([key]) => places.get(key) ?? places.size;
+	const ordered = inUse(body.current) ? [...entries, ...gone].sort((a, b) => place(a) - place(b)) : entries;
+	drawn.current = ordered;
 
 	const headings = shown.map((c) => html`
 		<th scope="col" class=${c.style} aria-sort=${c.order && c.order === order ? "descending" : undefined}>
@@ -45,7 +51,7 @@ export function Table({ label, columns, rows, id, order }) {
 			<tr>${headings}</tr>
 		</thead>
 		<tbody ref=${body}>
-			${ordered.map((row) => html`<tr key=${id(row)}>
+			${ordered.map(([key, row]) => html`<tr key=${key} class=${present.has(key) ? undefined : "left"}>
 				${shown.map((c) => html`<td class=${c.style}>${c.cell(row)}</td>`)}
 			</tr>`)}
 		</tbody>

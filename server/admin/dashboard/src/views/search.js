@@ -3,7 +3,8 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { get, problemOf, withQuery } from "../api.js";
 import { age, plural } from "../format.js";
 import { place, remember } from "../place.js";
-import { inUse, often, repeat, useBusy } from "../poll.js";
+import { often, repeat, useBusy } from "../poll.js";
+import { inUse } from "../parts/hand.js";
 import { html } from "../parts/html.js";
 import { pageSize } from "../parts/table.js";
 
