@@ -123,16 +123,15 @@ func TestBrowserRefusesOtherOrigins(t *testing.T) {
 	})
 }
 
-// With one of three nodes killed, the page names it, and an action still works.
-func TestBrowserWithANodeDown(t *testing.T) {
-	t.Parallel()
-	var sites []*site
-	var tokens map[string]string
+// startThree starts a cluster. prepare gets each node before its start.
+func startThree(t *testing.T, settings string, prepare func(*site), nodeKeys ...string) (sites []*site) {
+	t.Helper()
 	for i, name := range []string{"lisbon", "porto", "faro"} {
 		address := harness.FreeAddress(t)
-		s := dashboardNode(t, fmt.Sprintf("[cluster]\nlisten = %q\n", address)+shopQueues(t), "name = '"+name+"'")
+		s := dashboardNode(t, fmt.Sprintf("[cluster]\nlisten = %q\n", address)+settings,
+			append(nodeKeys, "name = '"+name+"'")...)
 		s.Addr = address
-		tokens = addTokens(t, s)
+		prepare(s)
 		if i == 0 {
 			s.Run("cluster", "init")
 		} else {
@@ -141,10 +140,18 @@ func TestBrowserWithANodeDown(t *testing.T) {
 		s.serve(t)
 		sites = append(sites, s)
 	}
-	first, last := sites[0], sites[2]
 	harness.Eventually(t, "all three vote", func() bool {
-		return last.countMembers(t, func(m harness.Member) bool { return m.Voter && m.Up }) == 3
+		return sites[2].countMembers(t, func(m harness.Member) bool { return m.Voter && m.Up }) == 3
 	})
+	return sites
+}
+
+// With one of three nodes killed, the page names it, and an action still works.
+func TestBrowserWithANodeDown(t *testing.T) {
+	t.Parallel()
+	var tokens map[string]string
+	sites := startThree(t, shopQueues(t), func(s *site) { tokens = addTokens(t, s) })
+	first, last := sites[0], sites[2]
 
 	first.Kill()
 	harness.Eventually(t, "another node leads, and the first is missed", func() bool {

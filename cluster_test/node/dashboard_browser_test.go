@@ -3,7 +3,9 @@
 package node_test
 
 import (
+	"bufio"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"net/http"
@@ -229,11 +231,34 @@ func retryInBrowser(t *testing.T, s *site, address string, args ...string) {
 // inBrowser runs a check of server/admin/dashboard/browser. That bounds its own waits.
 func inBrowser(t *testing.T, check, address string, args ...string) {
 	t.Helper()
+	inBrowserWith(t, nil, check, address, args...)
+}
+
+// inBrowserWith also does what the check asks for by name, each time that it prints one.
+func inBrowserWith(t *testing.T, deeds map[string]func(), check, address string, args ...string) {
+	t.Helper()
 	script := filepath.Join("..", "..", "server", "admin", "dashboard", "browser", "run.js")
 	cmd := exec.Command("node", append([]string{script, check, "--url", address}, args...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} // the browser ends with its pipe
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Errorf("%s at %s: %v\n%s", check, address, err, out)
+	var faults strings.Builder
+	cmd.Stderr = &faults
+	done, errIn := cmd.StdinPipe()
+	asked, errOut := cmd.StdoutPipe()
+	if err := errors.Join(errIn, errOut, cmd.Start()); err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = cmd.Process.Kill() }() // it still waits if a deed has ended the test
+
+	for lines := bufio.NewScanner(asked); lines.Scan(); {
+		deed := deeds[lines.Text()]
+		if deed == nil {
+			t.Fatalf("%s asks for %q", check, lines.Text())
+		}
+		deed()
+		fmt.Fprintln(done)
+	}
+	if err := cmd.Wait(); err != nil {
+		t.Errorf("%s at %s: %v\n%s", check, address, err, &faults)
 	}
 }
 

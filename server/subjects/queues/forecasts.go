@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"pogod/queue"
 	"pogod/server/api"
 	"pogod/server/call"
 	"pogod/server/history"
@@ -55,7 +56,7 @@ func forecastOf(q *api.Queue, trend history.Trend, unserved []string) api.Foreca
 	switch {
 	case q.Paused:
 		f.Outlook = api.OutlookPaused
-	case q.HeldUntil != nil:
+	case q.HeldUntil != nil || q.WaitsFor == queue.ForGroupHold:
 		f.Outlook = api.OutlookHeld
 	case slices.Contains(unserved, q.Queue):
 		f.Outlook = api.OutlookUnserved

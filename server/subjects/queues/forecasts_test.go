@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"pogod/queue"
 	"pogod/server/api"
 	"pogod/server/history"
 )
@@ -29,5 +30,14 @@ func TestOnlyAFallingBacklogGetsATime(t *testing.T) {
 		if got.Outlook != want || hasTime != (want == api.OutlookClears) || hasTime && *got.ClearsIn != 40 {
 			t.Errorf("%+v, want %s", got, want)
 		}
+	}
+}
+
+func TestABacklogOfHeldGroupsGetsNoTime(t *testing.T) {
+	t.Parallel()
+	held := api.Queue{WaitingSince: new(time.Now()), Pending: 100, WaitsFor: queue.ForGroupHold}
+	got := forecastOf(&held, history.Trend{Change: -50, Seconds: 20}, nil)
+	if got.Outlook != api.OutlookHeld || got.ClearsIn != nil {
+		t.Errorf("%+v, want held", got)
 	}
 }

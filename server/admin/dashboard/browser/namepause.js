@@ -1,8 +1,7 @@
 // Pauses a class from the list of classes, follows its job and a successor, and resumes it, without the pointer.
 
-import { join } from "node:path";
 import { choose } from "./retry.js";
-import { checkWidth, checkWithAxe } from "./views.js";
+import { look as lookAt } from "./views.js";
 
 /**
  * The queue must have two ready jobs of the class, and one replaced job that waits for the running job. The node must
@@ -20,15 +19,7 @@ export async function namePause(visit, { queue, name, job, screenshots }) {
 		for (const text of texts) {
 			await visit.shows(text);
 		}
-		for (const width of [390, 1400]) {
-			await page.setViewportSize({ width, height: 900 });
-			await checkWidth(visit);
-			if (screenshots) {
-				await page.screenshot({ path: join(screenshots, `pause-${place}-${width}.png`), caret: "initial" });
-			}
-		}
-		await visit.checkMarkup();
-		await checkWithAxe(visit);
+		await lookAt(visit, `pause-${place}`, screenshots);
 	};
 
 	await visit.open("#/names");

@@ -9,10 +9,12 @@ import { demo } from "./demo.js";
 import { figures } from "./figures.js";
 import { free } from "./free.js";
 import { gestures } from "./gestures.js";
+import { knows } from "./knows.js";
 import { limits } from "./limits.js";
 import { lists } from "./lists.js";
 import { locks } from "./locks.js";
 import { namePause } from "./namepause.js";
+import { frozenSession, outage } from "./outage.js";
 import { pictures } from "./pictures.js";
 import { progress } from "./progress.js";
 import { questions } from "./questions.js";
@@ -49,6 +51,9 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   lists       VIEW [--screenshots DIRECTORY]
   gestures    --name double-click | double-tap | held-enter
   steady      [--screenshots DIRECTORY]
+  knows       [--screenshots DIRECTORY]
+  outage      [--screenshots DIRECTORY]
+  frozen-session  [--screenshots DIRECTORY]
   views       VIEW... [--all] [--screenshots DIRECTORY]
   signed-out  VIEW... --secret TEXT
   link        VIEW --link LINK
@@ -79,6 +84,9 @@ const checks = {
 	lists,
 	gestures,
 	steady,
+	knows,
+	outage,
+	"frozen-session": frozenSession,
 	views,
 	"signed-out": signedOut,
 	link,

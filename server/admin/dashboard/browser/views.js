@@ -76,6 +76,20 @@ function unfold(page) {
 	});
 }
 
+/** Checks what is on the screen now, narrow and wide. */
+export async function look(visit, name, screenshots) {
+	visit.place = name;
+	for (const width of [390, 1400]) {
+		await visit.page.setViewportSize({ width, height: 900 });
+		await checkWidth(visit);
+		if (screenshots) {
+			await visit.page.screenshot({ path: join(screenshots, `${name}-${width}.png`), caret: "initial" });
+		}
+	}
+	await visit.checkMarkup();
+	await checkWithAxe(visit);
+}
+
 export async function checkWidth(visit) {
 	const beyond = () => visit.page.locator("html").evaluate((html) => html.scrollWidth - html.clientWidth);
 	// A plot takes its size a moment after it appears.

@@ -1,5 +1,6 @@
 // A visit to the dashboard in Chromium, which notes all that must never happen on any page.
 
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -46,6 +47,13 @@ export async function eventually(ask) {
 	return false;
 }
 
+/** Has the test that runs this check do something to the node, and waits until that is done. */
+export async function haveDone(deed) {
+	console.log(deed);
+	await once(process.stdin.resume(), "data");
+	process.stdin.pause();
+}
+
 export class Visit {
 	/** What went wrong, each with the first place where it did. */
 	faults = new Map();
@@ -55,6 +63,9 @@ export class Visit {
 
 	/** Another status that it is expected to answer. */
 	expectedStatus = 0;
+
+	/** Whether a request may get no answer. */
+	mayBeAway = false;
 
 	place = "";
 
@@ -138,7 +149,7 @@ export class Visit {
 		page.on("pageerror", (error) => this.fault(`the script threw ${error.stack}`));
 		page.on("console", (message) => {
 			const expected = message.text().includes(`status of ${this.mayBeRefused ? 401 : this.expectedStatus} `);
-			if (message.type() === "error" && !expected) {
+			if (message.type() === "error" && !expected && !(this.mayBeAway && message.text().includes("net::ERR_"))) {
 				this.fault(`the console says: ${message.text()} (${message.location().url})`);
 			}
 		});

@@ -4,8 +4,8 @@
 const root = new URL("../../api/v1/", import.meta.url);
 const secretKey = `pogod ${root.pathname}`;
 
-/** A node that has not answered a read by then counts as away. */
-const readWithin = 10_000;
+/** Milliseconds. A node that has not answered by then counts as away. */
+const answerWithin = 10_000;
 
 /** Says "change" after each change that was asked for here, and "refused" when the session may have ended. */
 export const events = new EventTarget();
@@ -13,16 +13,27 @@ export const events = new EventTarget();
 /** @type {Api.Identity} */
 export let session = { name: "", role: "", session: false, tokens: false };
 
+/** What there is to say about the end of the last session. */
+export let farewell = "";
+
 export class Problem extends Error {
 	/**
 	 * @param {number} status 0: there was no answer
 	 * @param {string} detail
-	 * @param {number} [count] of jobs that were changed before it went wrong
+	 * @param {{detail?: string, count?: number}} [doc] the answer
 	 */
-	constructor(status, detail, count = 0) {
+	constructor(status, detail, doc) {
 		super(detail);
 		this.status = status;
-		this.count = count;
+		/** Whether the node has said it, and neither a proxy nor this page. */
+		this.isOwn = !!doc?.detail;
+		/** Of jobs that were changed before it went wrong. */
+		this.count = doc?.count ?? 0;
+	}
+
+	/** @returns {boolean} whether the change that was asked for may have been made */
+	get leavesDoubt() {
+		return !this.isOwn || this.status === 504;
 	}
 }
 
@@ -64,8 +75,7 @@ export function pathOf(...parts) {
  * @returns {Promise<T>}
  */
 export function get(path, signal) {
-	const late = AbortSignal.timeout(readWithin);
-	return request("GET", path, { signal: signal ? AbortSignal.any([signal, late]) : late });
+	return request("GET", path, { signal });
 }
 
 /**
@@ -117,21 +127,33 @@ async function request(method, path, init) {
 		if (session.csrf_token) headers.set("X-CSRF-TOKEN", session.csrf_token);
 	}
 
-	const doubt = method === "GET" ? "" : " The change may have been made: look before you try again.";
+	const doubt = method === "GET" ? "" : " The change may have been made, or may still be: look before you try again.";
+	const signal = AbortSignal.any([AbortSignal.timeout(answerWithin), ...(init.signal ? [init.signal] : [])]);
 	let response;
+	let text;
 	try {
-		response = await fetch(new URL(path, root), { ...init, method, headers });
+		response = await fetch(new URL(path, root), { ...init, method, headers, signal });
+		text = await response.text();
 	} catch {
 		throw new Problem(0, `The node does not answer.${doubt}`);
 	}
 
-	const doc = await response.json().catch(() => undefined);
+	const doc = parsed(text);
 	if (response.ok && (doc !== undefined || response.status === 204)) return doc;
 	if ([401, 403].includes(response.status) && path !== "session") events.dispatchEvent(new Event("refused"));
 	// A proxy that has given up may have passed the request on.
 	const said = doc?.message ?? `The answer (${response.status}) is not one of pogod's.`;
 	const foreign = doubt && response.status >= 500 ? `${String(said).replace(/\.$/, "")}.${doubt}` : said;
-	throw new Problem(response.status, doc?.detail ?? foreign, doc?.count);
+	throw new Problem(response.status, doc?.detail ?? foreign, doc);
+}
+
+/** @param {string} text @returns {any} undefined if it is not JSON */
+function parsed(text) {
+	try {
+		return JSON.parse(text);
+	} catch {
+		return undefined;
+	}
 }
 
 /**
@@ -180,13 +202,22 @@ function storeSecret(secret) {
 export async function loadSession() {
 	const asked = storedSecret();
 	try {
-		session = await get("session");
+		/** @type {Api.Identity} */
+		const identity = await get("session");
+		if (storedSecret() === asked) return (session = identity);
 	} catch (thrown) {
-		if (problemOf(thrown).status !== 401 || !asked) throw thrown;
-		if (storedSecret() === asked) storeSecret(""); // another tab may have signed in meanwhile
-		session = await get("session");
+		const { status, message } = problemOf(thrown);
+		if (status !== 401 || !asked) throw thrown;
+		if (storedSecret() === asked) endSession(message);
 	}
-	return session;
+	return loadSession(); // the secret has changed meanwhile, here or in another tab
+}
+
+/** @param {string} why @returns {void} */
+function endSession(why) {
+	storeSecret("");
+	session = { ...session, name: "", role: "", session: false };
+	farewell = why;
 }
 
 /** @param {{token: string} | {code: string}} proof @returns {Promise<void>} */
@@ -194,13 +225,20 @@ export async function signIn(proof) {
 	/** @type {{secret: string}} */
 	const opened = await send("POST", "session", proof);
 	storeSecret(opened.secret);
+	farewell = "";
 }
 
-/** @returns {Promise<void>} */
+/**
+ * The browser is signed out when this returns, and the node has been told when the promise is kept.
+ * @returns {Promise<void>}
+ */
 export async function signOut() {
+	const told = send("DELETE", "session");
+	endSession("");
 	try {
-		await send("DELETE", "session");
-	} finally {
-		storeSecret("");
+		await told;
+	} catch (thrown) {
+		if (problemOf(thrown).status === 401 || storedSecret()) return;
+		farewell = "This browser is signed out. The node has not confirmed it, and may still keep the session.";
 	}
 }

@@ -2,10 +2,10 @@
 import { render } from "preact";
 import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { go, to, useAddress } from "./address.js";
-import { events, loadSession, mayRead, problemOf } from "./api.js";
-import { followClock, sentence } from "./format.js";
+import { events, loadSession, mayRead, problemOf, session, signOut } from "./api.js";
+import { followClock, moment, sentence, span } from "./format.js";
 import { usePlace } from "./place.js";
-import { calmly, often, usePoll, useSeconds } from "./poll.js";
+import { calmly, often, outage, usePoll, useSeconds } from "./poll.js";
 import { Overlays } from "./parts/action.js";
 import { guardGestures } from "./parts/gesture.js";
 import { html } from "./parts/html.js";
@@ -72,6 +72,15 @@ function App() {
 		asking.current = false;
 	}
 
+	/** @returns {Promise<void>} */
+	async function leave() {
+		const told = signOut();
+		setKnown({ data: session });
+		await told;
+		setKnown({ data: session });
+		ask();
+	}
+
 	useLayoutEffect(() => {
 		ask();
 		events.addEventListener("refused", ask);
@@ -80,7 +89,7 @@ function App() {
 
 	if (!known.data) return html`<main class="alone" aria-busy=${!known.problem}><${Missing} of=${known} /></main>`;
 	if (!mayRead() || address.view === "sign-in") return html`<${SignIn} address=${address} onDone=${ask} />`;
-	return html`<${Shell} address=${address} onSignOut=${ask} />`;
+	return html`<${Shell} address=${address} onSignOut=${leave} />`;
 }
 
 /**
@@ -91,7 +100,8 @@ function Shell({ address, onSignOut }) {
 	const { view, params } = address;
 	/** @type {import("./poll.js").Polled<Api.Overview>} */
 	const polled = usePoll("overview", often);
-	const { data: overview, problem } = polled;
+	const { data: overview } = polled;
+	const away = outage();
 	useLayoutEffect(() => overview && followClock(overview.at), [overview]);
 	useSeconds();
 	useSearchKey();
@@ -101,7 +111,7 @@ function Shell({ address, onSignOut }) {
 	const main = usePlace(address, key);
 
 	// The overview and the cluster's view say so themselves.
-	const leaderless = overview && !problem && !overview.nodes.leader && view !== "" && view !== "cluster";
+	const leaderless = overview && !away && !overview.nodes.leader && view !== "" && view !== "cluster";
 	const content = overview
 		? html`<${Guarded} key=${key}>
 			<${Understood} address=${{ view, params }}><${View} params=${params} overview=${overview} /><//>
@@ -109,11 +119,13 @@ function Shell({ address, onSignOut }) {
 		: html`<${Missing} of=${polled} />`;
 
 	return html`<button class="skip" onClick=${() => main.current?.focus()}>Skip to the content</button>
-		<${Navigation} entry=${entry} overview=${overview} away=${!!problem} onSignOut=${onSignOut} />
+		<${Navigation} entry=${entry} overview=${overview} away=${!!away} onSignOut=${onSignOut} />
 		<main ref=${main} tabindex="-1">
-			<div role="alert">
-				${overview && problem && html`<${Note} tone="bad">
-					<b>${sentence(problem.message)}</b> What you see may be old. This page keeps trying.
+			<div role="alert" class="doubt">
+				${away && html`<${Note} tone="bad">
+					<b>${sentence(away.why)}</b> What you see is from ${moment(away.since)}
+					<span aria-hidden="true">, ${span(Date.now() / 1000 - away.since)} ago</span>.
+					This page keeps trying.
 				<//>`}
 				${leaderless && html`<${Note} tone="bad">
 					<b>The cluster has no leader.</b> Nothing can change, and what you see may be old.

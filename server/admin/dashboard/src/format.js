@@ -113,6 +113,9 @@ export function span(seconds) {
 /** Milliseconds by which the node's clock is ahead of this machine's. */
 let ahead = 0;
 
+/** Without news from the node, ages stop at this time of Date.now(): nobody knows whether a job still waits or runs. */
+let knownUntil = Infinity;
+
 /**
  * Ages count by the node's clock. A small difference is only the age of its answer.
  * @param {string} at
@@ -121,10 +124,11 @@ let ahead = 0;
 export function followClock(at) {
 	const difference = Date.parse(at) - Date.now();
 	if (Math.abs(difference - ahead) > 3000) ahead = difference;
+	knownUntil = Date.now() + 10_000;
 }
 
 /** @returns {number} unix seconds */
-export const now = () => (Date.now() + ahead) / 1000;
+export const now = () => (Math.min(Date.now(), knownUntil) + ahead) / 1000;
 
 /** @param {string} at @returns {number} unix seconds */
 export const unix = (at) => Date.parse(at) / 1000;

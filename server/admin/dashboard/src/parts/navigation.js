@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { to } from "../address.js";
-import { session, signOut } from "../api.js";
+import { session } from "../api.js";
 import { compact } from "../format.js";
 import { withStorage } from "../storage.js";
 import { html } from "./html.js";
@@ -47,7 +47,6 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 	const { application } = session;
 	const shown = entries.filter(([view, , wrong]) => view === entry || wrong || isUsed(view, overview));
 	const who = session.name === "anyone" ? overview?.node.mode : session.name;
-	const leave = () => signOut().then(onSignOut, onSignOut);
 
 	return html`<nav class="navigation" aria-label="Views">
 		<a class="brand" href=${to("")}>
@@ -73,7 +72,7 @@ export function Navigation({ entry, overview, away, onSignOut }) {
 					<p><a href=${application.url}>To the application</a></p>
 				`}
 			</div>
-			${session.session && html`<button class="link" onClick=${leave}>Sign out</button>`}
+			${session.session && html`<button class="link" onClick=${onSignOut}>Sign out</button>`}
 			<${ThemeButton} />
 		</div>
 	</nav>`;

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { changed, get, mayOperate, problemOf, send, withQuery } from "../api.js";
 import { plural, sentence } from "../format.js";
-import { openDialog } from "../parts/action.js";
+import { openDialog, say } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { stopsLate } from "../parts/remote.js";
 import { Facts, Note } from "../parts/layout.js";
@@ -124,8 +124,14 @@ export function BulkButtons({ filter, reason }) {
  * @property {number} done
  * @property {number} skipped
  * @property {boolean} [stopped]
- * @property {Error} [problem]
+ * @property {import("../api.js").Problem} [problem]
  */
+
+/** @param {Deed} deed @param {Progress} progress @returns {string} */
+function outcomeOf(deed, { done, problem }) {
+	if (!problem?.leavesDoubt) return `${deed.done} ${plural(done, "job")}`;
+	return `${deed.done} ${done > 0 ? `at least ${plural(done, "job")}` : "an unknown number of jobs"}`;
+}
 
 /**
  * @param {Record<string, string>} filter
@@ -135,6 +141,7 @@ function useBulk(filter) {
 	const nothing = { matched: 0, until: "", contents: noContents(), share: 0, done: 0, skipped: 0 };
 	const [progress, setProgress] = useState(/** @type {Progress} */ ({ phase: "counting", filter, ...nothing }));
 	const halted = useRef(false);
+	const closed = useRef(false);
 
 	// Without this, a count and a change take fewer jobs than the list has found.
 	const asListed = filter.q ? { wide: "true" } : undefined;
@@ -191,13 +198,17 @@ function useBulk(filter) {
 		}
 
 		setProgress({ ...p, phase: "ended", stopped: cursor !== null });
+		if (closed.current) {
+			const why = p.problem ? sentence(p.problem.message) : "Closing the dialog has stopped it.";
+			say({ text: `${outcomeOf(deed, p)}. ${cursor === null ? "" : why}`, bad: cursor !== null });
+		}
 		changed();
 	}
 
 	const halt = () => void (halted.current = true);
 	useLayoutEffect(() => {
 		countAll();
-		return halt;
+		return () => void (halted.current = closed.current = true);
 	}, []);
 
 	return { progress, act, halt };
@@ -243,7 +254,7 @@ function Question({ deed, filter, reason, option, close }) {
 		counting: "Counting…",
 		asking: matched ? `${deed.verb} ${jobs}?` : problem ? "The jobs could not be counted" : "No job matches",
 		acting: `${deed.doing} ${jobs}…`,
-		ended: `${deed.done} ${plural(done, "job")}`,
+		ended: outcomeOf(deed, progress),
 	}[phase];
 
 	const orElse = skipped ? (deed.skips ?? "") : "";
@@ -252,7 +263,7 @@ function Question({ deed, filter, reason, option, close }) {
 		counting: `${jobs} so far.`,
 		asking: matched ? `${deed.effect} Jobs that arrive from now on are left alone.` : "",
 		acting: `${plural(done, "job")} so far. It goes on while this stays open.`,
-		ended: stopped ? `It ended before all ${jobs} were done.` : leftOut,
+		ended: problem?.leavesDoubt ? "" : stopped ? `It ended before all ${jobs} were done.` : leftOut,
 	}[phase];
 
 	return html`<h2 id="question" aria-live="polite">${title}</h2>

@@ -1,5 +1,5 @@
-import { age, bytes, count, duration, none, plural, sentence } from "../format.js";
-import { often, seldom, usePoll } from "../poll.js";
+import { age, bytes, count, duration, moment, none, plural, sentence } from "../format.js";
+import { often, outage, seldom, usePoll } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Badge, Card, Facts, Heading, Missing, Note, When } from "../parts/layout.js";
 
@@ -31,6 +31,13 @@ function Standing({ nodes }) {
 	const voters = nodes.filter((node) => node.voter);
 	const down = nodes.filter((node) => !node.up).map(titleOf);
 	const spare = voters.filter((node) => node.up).length - (Math.floor(voters.length / 2) + 1);
+
+	const away = outage();
+	if (away) {
+		return html`<${Note} tone="warn">
+			<b>Unknown since ${moment(away.since)}.</b> Below is what was known then.
+		<//>`;
+	}
 
 	if (nodes.length === 1) {
 		return html`<${Note} tone="calm">

@@ -1,4 +1,4 @@
-// The largest groups of a queue, and their holds.
+// The groups of a queue, and their holds.
 import { useRef, useState } from "preact/hooks";
 import { to } from "../address.js";
 import { mayOperate, pathOf, send, withQuery } from "../api.js";
@@ -14,6 +14,20 @@ import { briefly } from "../parts/waits.js";
 const mostAtFirst = 6;
 const most = 100;
 
+/** The node lists no more than so many, the largest first. */
+const mostListed = 1000;
+
+/**
+ * @param {string} queue "" asks nothing
+ * @returns {import("../poll.js").Polled<Api.GroupList>}
+ */
+function useGroups(queue) {
+	return usePoll(queue && withQuery(pathOf("queues", queue, "groups"), { limit: mostListed }), calmly);
+}
+
+/** @param {string} until @returns {string} */
+const heldFor = (until) => `Held for ${span(unix(until) - now())}`;
+
 /**
  * Draws nothing for a queue without groups. They come and go with their jobs, so once it is there it stays.
  * @param {{queue: Api.Queue}} props
@@ -21,10 +35,11 @@ const most = 100;
  */
 export function Groups({ queue: { queue, groups: exist, limits } }) {
 	const [all, setAll] = useState(false);
-	const path = withQuery(pathOf("queues", queue, "groups"), { limit: all ? most : mostAtFirst });
-	/** @type {import("../poll.js").Polled<Api.GroupList>} */
-	const polled = usePoll(exist > 0 ? path : "", calmly);
-	const { groups = [], total = 0 } = polled.data ?? {};
+	const polled = useGroups(exist > 0 ? queue : "");
+	const { groups: listed = [], total = 0 } = polled.data ?? {};
+	const groups = listed
+		.toSorted((a, b) => Number(!!b.held_until) - Number(!!a.held_until))
+		.slice(0, all ? most : mostAtFirst);
 
 	const used = useRef(false);
 	used.current ||= exist > 0 || !!limits.group_concurrency || !!limits.group_rate;
@@ -35,7 +50,7 @@ export function Groups({ queue: { queue, groups: exist, limits } }) {
 			${all ? "Show fewer" : total > most ? `Show ${count(most)}` : "Show all"}
 		</button>`;
 
-	return html`<${Card} title="Largest groups" aside=${more}>
+	return html`<${Card} title="Held and largest groups" aside=${more}>
 		${exist > 0 && !polled.data
 			? html`<${Missing} of=${polled} />`
 			: groups.length === 0 && html`<${Empty} title="No groups now">A group shows while it has jobs to run.<//>`}
@@ -52,9 +67,7 @@ function GroupTable({ queue, groups }) {
 			cell: ({ group, held_until: until, waits_for: wait }) => html`<div class="with-badge">
 					<a class="row" href=${to("jobs", { queue, group })} title=${group}><bdi>${group}</bdi></a>
 				</div>
-				<p class=${until ? "warn" : "muted"}>
-					${until ? `Held for ${span(unix(until) - now())}` : briefly(wait)}
-				</p>`,
+				<p class=${until ? "warn" : "muted"}>${until ? heldFor(until) : briefly(wait)}</p>`,
 		},
 		{
 			title: "Ready",
@@ -75,12 +88,30 @@ function GroupTable({ queue, groups }) {
 		},
 	];
 
-	return html`<${Table} label="Largest groups" columns=${columns} rows=${groups}
+	return html`<${Table} label="Groups" columns=${columns} rows=${groups}
 		id=${(/** @type {Api.Group} */ g) => g.group} />`;
 }
 
+/**
+ * Whether one group is held, with the button that changes it.
+ * @param {{queue: string, group: string}} props
+ * @returns {Drawn}
+ */
+export function Hold({ queue, group }) {
+	const { data } = useGroups(queue);
+	if (data?.queue !== queue) return null;
+
+	const found = data.groups.find((g) => g.group === group);
+	const until = found?.held_until;
+	const isUnknown = !found && data.groups.length === mostListed;
+	return html`${until && html`<span class="warn">${heldFor(until)}</span>`}
+		${isUnknown && html`<span class="muted">Among so many groups, its hold is unknown.</span>`}
+		${!until && html`<${HoldButton} queue=${queue} group=${group} held=${false} />`}
+		${(until || isUnknown) && html`<${HoldButton} queue=${queue} group=${group} held />`}`;
+}
+
 /** @param {{queue: string, group: string, held: boolean, style?: string}} props @returns {Drawn} */
-export function HoldButton({ queue, group, held, style }) {
+function HoldButton({ queue, group, held, style }) {
 	const resume = async () => {
 		await send("POST", pathOf("queues", queue, "resume"), { group });
 		return { text: `Resumed the group ${group}.` };

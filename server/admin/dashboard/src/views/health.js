@@ -1,6 +1,7 @@
 // Is anything wrong, and what do I do? The node is the judge: this card draws its list, whatever the kinds are.
 import { useState } from "preact/hooks";
-import { plural, relative, sentence, span } from "../format.js";
+import { moment, plural, relative, sentence, span } from "../format.js";
+import { outage } from "../poll.js";
 import { html } from "../parts/html.js";
 import { Icon } from "../parts/icon.js";
 
@@ -16,9 +17,7 @@ export function Health({ overview }) {
 	const found = overview.problems;
 	const wrong = found.filter(({ level }) => level !== "hint");
 	const atFirst = Math.min(Math.max(wrong.length, 2), mostAtFirst);
-	const tone = wrong[0] ? tones[wrong[0].level] : "good";
-
-	const verdict = wrong.length ? `${plural(wrong.length, "thing needs", "things need")} attention` : "All is well";
+	const [verdict, tone] = verdictOn(wrong);
 	const nodes = plural(overview.nodes.total, "node");
 	const queues = plural(overview.queues.total, "queue");
 
@@ -34,6 +33,14 @@ export function Health({ overview }) {
 			</button>
 		</footer>`}
 	</section>`;
+}
+
+/** @param {Api.HealthProblem[]} wrong @returns {[string, string]} the verdict and its tone */
+function verdictOn(wrong) {
+	const away = outage();
+	if (away) return [`Unknown since ${moment(away.since)}`, "warn"];
+	if (wrong.length === 0) return ["All is well", "good"];
+	return [`${plural(wrong.length, "thing needs", "things need")} attention`, tones[wrong[0].level]];
 }
 
 /** @param {Api.HealthProblem} problem @returns {Drawn} */

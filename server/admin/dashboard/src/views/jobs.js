@@ -17,12 +17,12 @@ import { pageSize, Table } from "../parts/table.js";
 import { WaitsFor } from "../parts/waitsfor.js";
 import { BulkButtons } from "./bulk.js";
 import { ChildOf, Tally } from "./family.js";
-import { HoldButton } from "./groups.js";
+import { Hold } from "./groups.js";
 import { JobActions, StateBadge } from "./jobactions.js";
 import { describe, filterOf, isTallied } from "./jobfilter.js";
 import { PeriodChoice } from "./period.js";
 import { countsOf, QueueBadge } from "./queues.js";
-import { Reach, useSearch } from "./search.js";
+import { Age, Reach, useSearch } from "./search.js";
 import { checkboxes, selectableStates, SelectionBar, useSelection } from "./selection.js";
 import { Awaits } from "./steps.js";
 
@@ -60,10 +60,9 @@ export function Jobs({ params: filter, overview }) {
 
 	const badge = queue && ofQueue && html`<${QueueBadge} queue=${ofQueue} unserved=${overview.unserved} />`;
 	const tabCounts = narrowed.length === 0 && counts;
-	const held = results.jobs.some((job) => job.waits_for === "group_hold");
 
 	return html`<${Heading} title="Jobs" above=${queue && [queue, to("queue", { name: queue })]} badge=${badge}>
-			${queue && group && html`<${HoldButton} queue=${queue} group=${group} held=${held} />`}
+			${queue && group && html`<${Hold} queue=${queue} group=${group} />`}
 			<${BulkButtons} filter=${sent} reason=${reasonLabel} />
 		<//>
 		<${SearchForm} queue=${queue} />
@@ -191,6 +190,7 @@ function Results({ results, state = "", narrowed }) {
 		: `${count(jobs.length)} of ${count(total)}`;
 
 	return html`<${Card}>
+		<${Age} results=${results} />
 		${problem && (problemOf(problem).status === 404
 			? html`<${Empty} title="No queue has this name">
 				Look in <a href=${here({ queue: "" })}>all queues</a>, or see <a href=${to("queues")}>their names</a>.

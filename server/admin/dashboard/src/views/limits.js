@@ -1,6 +1,6 @@
 // What holds a queue back: its limits, their override, and a pause or hold that ends by itself.
 import { pathOf, send } from "../api.js";
-import { count, span } from "../format.js";
+import { count, moment, span, unix } from "../format.js";
 import { Action } from "../parts/action.js";
 import { Field, FormButton, HowLong } from "../parts/form.js";
 import { html } from "../parts/html.js";
@@ -81,16 +81,21 @@ export function OverrideButton({ queue: { queue, limits, configured_limits: conf
 	<//>`;
 }
 
-/** @param {{queue: string}} props @returns {Drawn} */
-export function PauseForButton({ queue }) {
+/** @param {{queue: Api.Queue}} props @returns {Drawn} */
+export function PauseForButton({ queue: { queue, paused, paused_until: until } }) {
 	/** @param {Record<string, string>} values @returns {Promise<string>} */
 	const act = async (values) => {
 		await send("POST", pathOf("queues", queue, "pause"), { for: Number(values.for) });
 		return `Paused ${queue} for ${span(Number(values.for))}.`;
 	};
 
-	return html`<${FormButton} label="Pause for…" of=${queue} title="Pause ${queue} for a time" verb="Pause" act=${act}>
-		<p>What runs now will finish. The queue resumes by itself.</p>
+	const end = until ? `until ${moment(unix(until))}` : "without an end";
+	const [title, effect, verb] = paused
+		? [`Replace the pause of ${queue}?`, `It is paused ${end}. After this time, it would resume.`, "Replace"]
+		: [`Pause ${queue} for a time`, "What runs now will finish. The queue resumes by itself.", "Pause"];
+
+	return html`<${FormButton} label="Pause for…" of=${queue} title=${title} verb=${verb} act=${act}>
+		<p>${effect}</p>
 		<${HowLong} />
 	<//>`;
 }

@@ -171,7 +171,7 @@ export function OneQueue({ params, overview }) {
 	const heading = html`<${Heading} title=${queue} above=${["Queues", to("queues")]} badge=${badge}>
 		${data && html`
 			<${PauseButton} kind="queues" name=${queue} paused=${standsStill(data)} />
-			<${PauseForButton} queue=${queue} /><${OverrideButton} queue=${data} />
+			<${PauseForButton} queue=${data} /><${OverrideButton} queue=${data} />
 			<${RangeChoice} range=${range} />
 		`}
 	<//>`;

@@ -79,7 +79,7 @@ export function ScheduledTasks({ schedule, params }) {
 	/** @type {import("../poll.js").Polled<Api.ScheduledTaskList>} */
 	const polled = usePoll(withQuery("scheduled-tasks", query), calmly);
 	const list = polled.data;
-	if (!polled.problem && !list?.total && !params.task) return null;
+	if (!params.task && (list ? list.total === 0 : !polled.problem)) return null;
 
 	const search = html`<${Match} label="Find a task" param="task" page="tasks-from" value=${params.task} />`;
 	return html`<${Card} title="Scheduled tasks" aside=${search}>

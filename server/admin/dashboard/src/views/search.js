@@ -1,7 +1,7 @@
 // A search goes on in short requests, so its first results show at once, and it stops when nobody asks for more.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { get, problemOf, withQuery } from "../api.js";
-import { age, plural } from "../format.js";
+import { changed, get, problemOf, withQuery } from "../api.js";
+import { age, plural, span } from "../format.js";
 import { place, remember } from "../place.js";
 import { often, repeat, useBusy } from "../poll.js";
 import { inUse } from "../parts/hand.js";
@@ -17,6 +17,7 @@ import { pageSize } from "../parts/table.js";
  * @property {string | null} cursor null: there is no more
  * @property {number} requests that it took
  * @property {boolean} searching
+ * @property {number} [readAt] when its first rows were read, by Date.now()
  * @property {boolean} [leftOutNotices] it has passed over failure notices
  * @property {Api.SearchReach | null} [reach]
  * @property {Error} [problem]
@@ -61,6 +62,7 @@ export function useSearch(filter, list) {
 				r = {
 					of,
 					jobs,
+					readAt: r.readAt ?? Date.now(),
 					scanned: r.scanned + step.scanned,
 					total: step.total,
 					reach: step.reach,
@@ -109,6 +111,21 @@ export function useSearch(filter, list) {
 			show({ ...latest.current, searching: false });
 		},
 	};
+}
+
+/** Seconds after which a list that stands still says so. */
+const oldAfter = 10;
+
+/**
+ * It lies over the list, so that no row moves when it appears.
+ * @param {{results: Results}} props
+ * @returns {Drawn}
+ */
+export function Age({ results: { readAt = Date.now(), searching } }) {
+	const seconds = (Date.now() - readAt) / 1000;
+	return seconds >= oldAfter && !searching && html`<div class="age">
+		<p><span>This list is ${span(seconds)} old.</span><button class="link" onClick=${changed}>Refresh</button></p>
+	</div>`;
 }
 
 /**

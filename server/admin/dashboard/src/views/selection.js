@@ -115,7 +115,7 @@ export function SelectionBar({ selection: { chosen, choose } }) {
 	</div>`;
 }
 
-/** @typedef {{job: Api.FoundJob, why: string}} Miss */
+/** @typedef {{job: Api.FoundJob, why: string, inDoubt?: boolean}} Miss */
 
 /** After one of these answers, the requests for the other jobs would fail too. */
 const hopeless = [0, 401, 403, 502, 503, 504];
@@ -124,7 +124,7 @@ const hopeless = [0, 401, 403, 502, 503, 504];
  * The request names the state that the row has shown, so the node leaves the job alone if it has moved on.
  * @param {Deed} deed
  * @param {Api.FoundJob} job
- * @returns {Promise<{why: string, givesUp?: boolean}>} why is "" if it is done
+ * @returns {Promise<{why: string, givesUp?: boolean, inDoubt?: boolean}>} why is "" if it is done
  */
 async function changeOne(deed, { queue, id, state }) {
 	try {
@@ -133,8 +133,8 @@ async function changeOne(deed, { queue, id, state }) {
 		if (answer.count > 0) return { why: "" };
 		return { why: answer.skipped ? deed.skipped : `It is no longer among the ${state} jobs.` };
 	} catch (thrown) {
-		const { message, status } = problemOf(thrown);
-		return { why: sentence(message), givesUp: hopeless.includes(status) };
+		const { message, status, leavesDoubt } = problemOf(thrown);
+		return { why: sentence(message), givesUp: hopeless.includes(status), inDoubt: leavesDoubt };
 	}
 }
 
@@ -163,8 +163,8 @@ function Change({ deed, jobs, onEnd, close }) {
 		for (const job of ordered) {
 			if (dialog.halted || dialog.closed) break;
 
-			const { why, givesUp } = await changeOne(deed, job);
-			now = why ? { ...now, misses: [...now.misses, { job, why }] } : { ...now, done: now.done + 1 };
+			const { why, givesUp, inDoubt } = await changeOne(deed, job);
+			now = why ? { ...now, misses: [...now.misses, { job, why, inDoubt }] } : { ...now, done: now.done + 1 };
 			setOutcome(now);
 			if (givesUp) break;
 		}
@@ -176,7 +176,7 @@ function Change({ deed, jobs, onEnd, close }) {
 		if (!whole && !dialog.closed) return setPhase("ended");
 
 		if (!dialog.closed) close();
-		say({ text: `${deed.done} ${shareOf(now.done, jobs.length)}.`, bad: !whole });
+		say({ text: `${deed.done} ${shareOf(now, jobs.length)}.`, bad: !whole });
 	}
 
 	useLayoutEffect(() => () => void (dialog.closed = true), []);
@@ -191,7 +191,7 @@ function Change({ deed, jobs, onEnd, close }) {
 	const title = {
 		asking: `${deed.verb} ${all}?`,
 		acting: `${deed.doing} ${all}…`,
-		ended: `${deed.done} ${shareOf(done, jobs.length)}`,
+		ended: `${deed.done} ${shareOf({ done, misses }, jobs.length)}`,
 	}[phase];
 
 	return html`<h2 id="question" aria-live="polite">${title}</h2>
@@ -209,8 +209,12 @@ function Change({ deed, jobs, onEnd, close }) {
 		</div>`;
 }
 
-/** @param {number} some @param {number} all @returns {string} */
-const shareOf = (some, all) => (some === all ? plural(all, "job") : `${count(some)} of ${plural(all, "job")}`);
+/** @param {{done: number, misses: Miss[]}} outcome @param {number} all @returns {string} */
+function shareOf({ done, misses }, all) {
+	const unknown = misses.filter(({ inDoubt }) => inDoubt).length;
+	const perhaps = unknown > 0 ? `, and perhaps ${count(unknown)} more` : "";
+	return done === all ? plural(all, "job") : `${count(done)} of ${plural(all, "job")}${perhaps}`;
+}
 
 /** @param {{misses: Miss[]}} props @returns {Drawn} */
 function Misses({ misses }) {

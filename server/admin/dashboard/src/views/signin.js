@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { replace, to } from "../address.js";
-import { mayRead, problemOf, session, signIn } from "../api.js";
+import { farewell, mayRead, problemOf, session, signIn } from "../api.js";
 import { sentence } from "../format.js";
 import { withStorage } from "../storage.js";
 import { html } from "../parts/html.js";
@@ -67,7 +67,10 @@ export function SignIn({ address: { view, params }, onDone }) {
 	return html`<main class="alone" aria-busy=${state.busy}>
 		<img src=${logo} alt="" width="36" height="36" />
 		<${Heading} title="Sign in to pogod" />
-		<div role="alert">${state.refusal && html`<${Note} tone="bad">${state.refusal}<//>`}</div>
+		<div role="alert">
+			${state.refusal && html`<${Note} tone="bad">${state.refusal}<//>`}
+			${!state.refusal && farewell && html`<${Note} tone="warn">${sentence(farewell)}<//>`}
+		</div>
 		${session.tokens && html`<form onSubmit=${onSubmit}>
 			<label for="token">Token</label>
 			<input id="token" name="token" type="password" autocomplete="current-password" placeholder="pogod_…"
