@@ -27,6 +27,7 @@ import { timing } from "./timing.js";
 import { trail } from "./trail.js";
 import { views } from "./views.js";
 import { launch, Visit } from "./visit.js";
+import { words } from "./words.js";
 
 const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 'NAME: VALUE']... [--cookie NAME=VALUE]...
 
@@ -52,6 +53,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   gestures    --name double-click | double-tap | held-enter
   steady      [--screenshots DIRECTORY]
   knows       [--screenshots DIRECTORY]
+  words       [--screenshots DIRECTORY]
   outage      [--screenshots DIRECTORY]
   frozen-session  [--screenshots DIRECTORY]
   views       VIEW... [--all] [--screenshots DIRECTORY]
@@ -85,6 +87,7 @@ const checks = {
 	gestures,
 	steady,
 	knows,
+	words,
 	outage,
 	"frozen-session": frozenSession,
 	views,

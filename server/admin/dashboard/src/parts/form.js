@@ -49,7 +49,7 @@ function Form({ title, verb, act, children, close }) {
 			say(typeof done === "string" ? { text: done } : done);
 			if (form.isConnected) close(); // or another dialog may be open by now
 		} catch (thrown) {
-			const text = sentence(problemOf(thrown).message);
+			const text = sentence(inWordsOf(form, problemOf(thrown).message));
 			if (form.isConnected) setRefusal(text);
 			else say({ text, bad: true });
 		}
@@ -67,6 +67,18 @@ function Form({ title, verb, act, children, close }) {
 			<button class="primary" aria-disabled=${busy}>${verb}</button>
 		</div>
 	</form>`;
+}
+
+/**
+ * A refusal names the members of the request, and a form calls them by their labels.
+ * @param {HTMLFormElement} form
+ * @param {string} refusal
+ * @returns {string}
+ */
+function inWordsOf(form, refusal) {
+	return refusal.replace(/\b[a-z]+_[a-z_]+\b/g, (name) => {
+		return form.querySelector(`.field:has([name=${name}]) > span`)?.textContent.toLowerCase() ?? name;
+	});
 }
 
 /** @param {{label: string, children: Drawn}} props @returns {Drawn} */

@@ -19,6 +19,7 @@ export function MissedSlots({ schedule: { name, backfill_from, missed_reason } }
 	const act = async () => {
 		/** @type {{ids: string[]}} */
 		const { ids } = await send("POST", withQuery(pathOf("schedules", name, "backfill-missed"), { from, to }));
+		if (ids.length === 0) return { text: "Nothing was pushed: these runs are no longer missed.", bad: true };
 		return { text: `Pushed ${plural(ids.length, "job")} of ${name}.` };
 	};
 	const ask = [`Back-fill ${runs} of ${name}?`, `Each run ${when} is pushed now, the oldest first.`, "Cancel"];

@@ -41,7 +41,8 @@ function Standing({ nodes }) {
 
 	if (nodes.length === 1) {
 		return html`<${Note} tone="calm">
-			<b>One node.</b> With three, any one may fail. <code>pogod cluster init</code> is the first step.
+			<b>One node.</b> With three, any one may fail. To begin, stop this node, and then
+			run <code>pogod cluster init</code> with its configuration.
 		<//>`;
 	}
 

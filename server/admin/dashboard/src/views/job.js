@@ -77,7 +77,8 @@ export function Job({ params }) {
 			${job.state === "completed" && whole && html`<${RunAgain} job=${job} onGone=${onGone} />`}
 		<//>
 		${job.id !== id && html`<${Note} tone="calm">
-			Job <code>${id}</code> was retried. This is its newest job, <code>${job.id}</code>.
+			Job <code>${id}</code> was ${isRetry(job.trail?.at(-1)) ? "retried" : "run again"}.
+			This is its newest job, <code>${job.id}</code>.
 		<//>`}
 		${job.dead_letter && html`<${Note} tone="calm">
 			pogod has pushed this job to report a failed job. Its payload says which one.
@@ -109,12 +110,15 @@ export function Job({ params }) {
 		</div>`;
 }
 
+/** @param {Api.EarlierJob} [before] the job that was replaced @returns {boolean} false: it was run again */
+const isRetry = (before) => !before || before.outcome === "failed";
+
 /** @param {{job: Api.Job}} props @returns {Drawn} */
 function Details({ job }) {
 	const supervisor = job.state === "reserved" && supervisorOf(remoteName(job.worker));
 	return html`<${Facts} rows=${[
 		["Id", html`<code>${job.id}</code>`],
-		["Retry of", job.original_id !== job.id && html`<code>${job.original_id}</code>`],
+		["First job", job.original_id !== job.id && html`<code>${job.original_id}</code>`],
 		["Payload", job.payload_corrected && "corrected by an admin"],
 		["Job class", job.name && html`<a href=${to("name", { name: job.name })}><${Name} name=${job.name} /></a>`],
 		["Queue", html`<a href=${to("queue", { name: job.queue })}>${job.queue}</a>`],
@@ -126,7 +130,7 @@ function Details({ job }) {
 		`],
 		["Tags", job.tags.length > 0 && html`<div class="tags"><${Tags} tags=${job.tags} /></div>`],
 		["Priority", job.priority],
-		[job.original_id === job.id ? "Attempts" : "Attempts of this retry", attemptsOf(job)],
+		[job.original_id === job.id ? "Attempts" : "Attempts of this job", attemptsOf(job)],
 		["At most once", job.at_most_once && "yes"],
 		["Time-out", job.timeout && duration(job.timeout)],
 		["Back-off", backoffOf(job).map(duration).join(", ")],
@@ -249,7 +253,7 @@ function Beginning({ job, of: { id, pushed_at: at }, before }) {
 		<//>`;
 	}
 
-	const how = !before || before.outcome === "failed" ? "Retried" : "Run again";
+	const how = isRetry(before) ? "Retried" : "Run again";
 	return html`<${Event} title=${before?.corrected ? `${how} with a corrected payload` : how} at=${at} tone="accent">
 		<p class="muted">${as}</p>
 	<//>`;

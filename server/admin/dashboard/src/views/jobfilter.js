@@ -61,7 +61,7 @@ export function describe(filter, reason) {
 			}
 
 			const state = stateNames[/** @type {Api.State} */ (value)];
-			return { key, label, value: { state, unnamed: "none", reason: reason || `group ${value}` }[key] ?? value };
+			return { key, label, value: { state, unnamed: "none", reason: reason || "not known" }[key] ?? value };
 		});
 }
 

@@ -55,7 +55,11 @@ export function Jobs({ params: filter, overview }) {
 	const list = useRef(/** @type {Element | null} */ (null));
 	const results = useSearch({ ...sent, order: state ? "" : "newest" }, list);
 
-	const reasonLabel = headline(reasons.data?.reasons.find(({ key }) => key === reason)?.label ?? "");
+	// A reason keeps its label when its last job has gone.
+	const labels = useRef(/** @type {Map<string, string>} */ (new Map())).current;
+	const found = reasons.data?.reasons.find(({ key }) => key === reason);
+	if (found) labels.set(found.key, headline(found.label) || "none was given");
+	const reasonLabel = labels.get(reason) ?? "";
 	const chips = describe(filter, reasonLabel).filter(({ key }) => key !== "state");
 
 	const badge = queue && ofQueue && html`<${QueueBadge} queue=${ofQueue} unserved=${overview.unserved} />`;
@@ -272,7 +276,7 @@ function About({ job, withState, latest }) {
 	return html`<div class="with-badge wraps">
 			<a class="row" href=${toJob(job)}>${job.name ? html`<${Name} name=${job.name} />` : job.id}</a>
 			${(withState || delayed || job.stopping || job.stopped) && html`<${StateBadge} job=${job} />`}
-			${job.original_id !== job.id && html`<${Badge}>Retried<//>`}
+			${job.original_id !== job.id && html`<${Badge}>Repeated<//>`}
 		</div>
 		${job.dead_letter && html`<p class="muted">pogod's notice of a failed job</p>`}
 		${line && html`<p class="arguments">${line}</p>`}

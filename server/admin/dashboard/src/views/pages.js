@@ -14,6 +14,7 @@ import { firstRow, Pages as Paging, pageSize, Table } from "../parts/table.js";
 /** @type {[string, string][]} */
 const times = [
 	["reload", "Since reload"],
+	["5m", "5 min"],
 	["1h", "Hour"],
 	["24h", "Day"],
 	["168h", "Week"],
@@ -28,7 +29,7 @@ const errorsAtFirst = 5;
 export function Pages({ params }) {
 	const { since = "1h", route = "" } = params;
 	/** @type {import("../poll.js").Polled<Api.PageList>} */
-	const polled = usePoll(withQuery("pages", { since, route }), ["reload", "1h"].includes(since) ? often : seldom);
+	const polled = usePoll(withQuery("pages", { since, route }), /^(reload|5m|1h)$/.test(since) ? often : seldom);
 	const { data } = polled;
 
 	const above = route ? ["Pages", to("pages", { since: params.since })] : undefined;
@@ -60,7 +61,7 @@ export function RecentPages({ pages }) {
 	const note = pages.missing.length > 0
 		? `${plural(pages.missing.length, "node is", "nodes are")} missing`
 		: `in the last ${pages.seconds / 60} minutes`;
-	return html`<${Sums} sums=${pages} label="Pages" note=${note} href=${to("pages")} />`;
+	return html`<${Sums} sums=${pages} label="Pages" note=${note} href=${to("pages", { since: "5m" })} />`;
 }
 
 /** @param {Api.Route} route @returns {string} */

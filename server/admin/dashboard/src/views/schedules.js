@@ -165,7 +165,7 @@ export function OneSchedule({ params }) {
 	const details = [
 		["Rule", html`<code>${rule(s)}</code>`],
 		["Queue", html`<a href=${to("jobs", { queue: s.queue })}>${s.queue}</a>`],
-		["Runs so far", count(s.fired)],
+		["Runs on schedule", count(s.fired)],
 		["Failed", s.failed > 0 && count(s.failed)],
 		["Failing since", s.failing_since && moment(unix(s.failing_since))],
 		["Skipped", s.skipped > 0 && `${count(s.skipped)}, because a run was not over`],
@@ -209,6 +209,9 @@ export function OneSchedule({ params }) {
 		</div>`;
 }
 
+/** A run that has begun so many seconds after its slot names that, as a back-filled one does. */
+const lateAfter = 2;
+
 /**
  * @param {{run: Api.RunDetail, queue: string, open: boolean, nameOf: (id: string) => string}} props
  * @returns {Drawn}
@@ -221,6 +224,7 @@ function Run({ run, queue, open, nameOf }) {
 		run.node && `on ${nameOf(run.node)}`,
 		run.attempts > 1 && `at attempt ${run.attempts}`,
 	];
+	const isLate = at && run.slot && unix(at) - unix(run.slot) >= lateAfter;
 
 	return html`<li class="event-${tone}">
 		<header>
@@ -230,6 +234,7 @@ function Run({ run, queue, open, nameOf }) {
 			</h3>
 			${at && html`<span class="muted">${moment(unix(at))}</span>`}
 		</header>
+		${isLate && html`<p class="muted">For the slot of ${moment(unix(run.slot ?? at))}</p>`}
 		${run.outcome !== "ok" && html`<${Reason} text=${run.reason || run.cut_off} open=${open} />`}
 		<${Output} text=${run.output} open=${open} />
 	</li>`;

@@ -74,7 +74,7 @@ export function SignIn({ address: { view, params }, onDone }) {
 		${session.tokens && html`<form onSubmit=${onSubmit}>
 			<label for="token">Token</label>
 			<input id="token" name="token" type="password" autocomplete="current-password" placeholder="pogod_…"
-				required autofocus />
+				required pattern=".*\\S.*" autofocus />
 			<button class="primary" aria-disabled=${state.busy}>Sign in</button>
 		</form>`}
 		<p class="muted">

@@ -172,7 +172,7 @@ const sizeOf = (sized) => (scales(sized) ? /** @type {number} */ (sized.current_
  * @param {{report: Api.Report}} props
  * @returns {Drawn}
  */
-function Others({ report: { web, pools } }) {
+function Others({ report: { web, pools, started_at: started } }) {
 	const pages = {
 		...web,
 		name: `Pages, in ${web.mode} mode`,
@@ -200,5 +200,6 @@ function Others({ report: { web, pools } }) {
 	return rows.length > 0 && html`<${Card}>
 		<${Table} label="Pages and pools" columns=${columns} rows=${rows}
 			id=${(/** @type {Other} */ row) => row.name} />
+		<footer class="small"><p>Served and failed count from the node's start, <${When} at=${started} />.</p></footer>
 	<//>`;
 }
