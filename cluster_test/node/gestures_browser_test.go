@@ -56,3 +56,10 @@ func TestBrowserMovesNothingUnderAHand(t *testing.T) {
 	s.serve(t)
 	inBrowser(t, "steady", s.dashboardURL(), "--screenshots", *screenshots)
 }
+
+// A time-out, a signal, a run and a deletion are refused if the job is no longer as the page has shown it.
+func TestBrowserActsOnlyOnWhatItShowed(t *testing.T) {
+	s := newShop(t, "", developmentMode)
+	s.serve(t)
+	inBrowser(t, "shown", s.dashboardURL(), "--screenshots", *screenshots)
+}

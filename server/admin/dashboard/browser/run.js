@@ -20,6 +20,7 @@ import { progress } from "./progress.js";
 import { questions } from "./questions.js";
 import { retry } from "./retry.js";
 import { scheduled } from "./scheduled.js";
+import { shown } from "./shown.js";
 import { steady } from "./steady.js";
 import { steps } from "./steps.js";
 import { fleet, supervised } from "./supervisors.js";
@@ -52,6 +53,7 @@ const usage = `usage: node run.js CHECK --url URL [--token-file FILE] [--header 
   lists       VIEW [--screenshots DIRECTORY]
   gestures    --name double-click | double-tap | held-enter
   steady      [--screenshots DIRECTORY]
+  shown       [--screenshots DIRECTORY]
   knows       [--screenshots DIRECTORY]
   words       [--screenshots DIRECTORY]
   outage      [--screenshots DIRECTORY]
@@ -86,6 +88,7 @@ const checks = {
 	lists,
 	gestures,
 	steady,
+	shown,
 	knows,
 	words,
 	outage,

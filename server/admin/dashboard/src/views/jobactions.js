@@ -1,6 +1,6 @@
 // What can be done with one job.
 import { toJob } from "../address.js";
-import { pathOf, send } from "../api.js";
+import { pathOf, send, withQuery } from "../api.js";
 import { cancelledWith, relativesOfDelete } from "../family.js";
 import { isSetAside, stateOf } from "../states.js";
 import { Action } from "../parts/action.js";
@@ -44,12 +44,23 @@ export function RunAgain({ job, onGone }) {
 }
 
 /**
+ * The node refuses if the job is no longer as it was shown.
+ * @param {Api.FoundJob} job
+ * @returns {Promise<{stopping?: boolean}>}
+ */
+export function deleteJob({ queue, id, state, version }) {
+	if (state === "failed") return send("DELETE", pathOf("queues", queue, "failed", id));
+	return send("DELETE", withQuery(pathOf("queues", queue, "jobs", id), { version }));
+}
+
+/**
  * @param {{job: Api.FoundJob, inRow?: boolean, onGone?: (successor?: string) => void}} props
  * successor is the address of the job that a retry has made
  * @returns {Drawn}
  */
 export function JobActions({ job, inRow, onGone }) {
-	const { id, queue, state, stopping, awaits } = job;
+	const { id, queue, state, stopping, awaits, version } = job;
+	const waits = awaits?.kind === "signal";
 	const remote = state === "reserved" && remoteName(job.worker);
 	const cancels = cancelledWith(job) > 0;
 	const retry = async (route = "retry") => {
@@ -60,15 +71,14 @@ export function JobActions({ job, inRow, onGone }) {
 	};
 
 	const run = async () => {
-		const body = { time_out_waits: awaits?.kind === "signal" };
-		await send("POST", pathOf("queues", queue, "jobs", id, "run"), body);
+		await send("POST", pathOf("queues", queue, "jobs", id, "run"), { version, time_out_waits: waits });
+		if (waits) return { text: `The wait for “${awaits.name}” has timed out.` };
 		if (job.predecessor) return { text: "The job is due, and runs once the job before it has ended." };
 		return { text: "The job is ready, and runs when a worker is free." };
 	};
 
 	const remove = async () => {
-		/** @type {{stopping?: boolean}} */
-		const answer = await send("DELETE", pathOf("queues", queue, state === "failed" ? "failed" : "jobs", id));
+		const answer = await deleteJob(job);
 		if (answer.stopping) return { text: `The job was asked to stop.${remote ? ` ${howItStops(remote)}` : ""}` };
 
 		onGone?.();
@@ -86,7 +96,6 @@ export function JobActions({ job, inRow, onGone }) {
 		: html`<${Action} verb="Retry" of=${of} style=${style} act=${retry} />`;
 
 	// A row has room for one button. For a job that waits, that is the signal.
-	const waits = awaits?.kind === "signal";
 	const runs = state === "delayed" && !isSetAside(job) && awaits?.kind !== "children" && !(waits && inRow);
 
 	return html`${state === "failed" && retryButton}

@@ -6,6 +6,7 @@ import { count, plural, sentence } from "../format.js";
 import { openDialog, say } from "../parts/action.js";
 import { html } from "../parts/html.js";
 import { Name } from "../parts/layout.js";
+import { deleteJob } from "./jobactions.js";
 
 /** The states in which a job can be retried or deleted. */
 export const selectableStates = ["failed", "ready", "delayed"];
@@ -15,7 +16,7 @@ export const selectableStates = ["failed", "ready", "delayed"];
  * @param {Api.FoundJob} job
  * @returns {string}
  */
-const keyOf = ({ id, state, attempts }) => `${id} ${state} ${attempts}`;
+const keyOf = ({ id, version, attempts }) => `${id} ${version} ${attempts}`;
 
 /**
  * @typedef {object} Selection
@@ -66,30 +67,33 @@ export function checkboxes({ offered, chosen, has, choose }) {
 
 /**
  * @typedef {object} Deed
- * @property {string} path
+ * @property {(job: Api.FoundJob) => Promise<string>} change says why the node has left the job, or else ""
  * @property {string} verb
  * @property {string} doing
  * @property {string} done
- * @property {string} skipped why the node has found a job, yet not changed it
  * @property {string} [warning] it asks first, with this
  */
 
 /** @type {Deed} */
 const retry = {
-	path: "jobs/retry",
+	async change({ queue, id, state }) {
+		/** @type {Api.ChangedJobs} */
+		const answer = await send("POST", "jobs/retry", { queue, id, state });
+		if (answer.count > 0) return "";
+		if (answer.skipped) return "Another job has its unique key, or it has changed meanwhile.";
+		return "It is no longer among the failed jobs.";
+	},
 	verb: "Retry",
 	doing: "Retrying",
 	done: "Retried",
-	skipped: "Another job has its unique key, or it has changed meanwhile.",
 };
 
 /** @type {Deed} */
 const remove = {
-	path: "jobs/delete",
+	change: (job) => deleteJob(job).then(() => ""),
 	verb: "Delete",
 	doing: "Deleting",
 	done: "Deleted",
-	skipped: "It has changed meanwhile.",
 	warning: "This cannot be undone. The unfinished children of a ready or delayed job are cancelled.",
 };
 
@@ -121,17 +125,14 @@ export function SelectionBar({ selection: { chosen, choose } }) {
 const hopeless = [0, 401, 403, 502, 503, 504];
 
 /**
- * The request names the state that the row has shown, so the node leaves the job alone if it has moved on.
+ * The request names what the row has shown, so the node leaves the job alone if it has moved on.
  * @param {Deed} deed
  * @param {Api.FoundJob} job
  * @returns {Promise<{why: string, givesUp?: boolean, inDoubt?: boolean}>} why is "" if it is done
  */
-async function changeOne(deed, { queue, id, state }) {
+async function changeOne(deed, job) {
 	try {
-		/** @type {Api.ChangedJobs} */
-		const answer = await send("POST", deed.path, { queue, id, state });
-		if (answer.count > 0) return { why: "" };
-		return { why: answer.skipped ? deed.skipped : `It is no longer among the ${state} jobs.` };
+		return { why: await deed.change(job) };
 	} catch (thrown) {
 		const { message, status, leavesDoubt } = problemOf(thrown);
 		return { why: sentence(message), givesUp: hopeless.includes(status), inDoubt: leavesDoubt };

@@ -19,15 +19,16 @@ export function takesSignals({ state, stopping, awaits, step_count: steps }) {
  * @param {{job: Api.FoundJob, label: string, style?: string}} props
  * @returns {Drawn}
  */
-export function SignalButton({ job: { id, queue, awaits }, label, style }) {
+export function SignalButton({ job: { id, queue, awaits, version }, label, style }) {
 	const awaited = awaits?.kind === "signal" ? awaits.name : "";
 
 	/** @param {Record<string, string>} values @returns {Promise<string>} */
 	async function act({ name: typed, value }) {
 		// A form drops line breaks and outer spaces, which the awaited name may have.
 		const name = typed === awaited.replace(/[\r\n]/g, "").trim() ? awaited : typed;
+		const body = signalBody({ job: id, version, name }, value);
 		/** @type {{woken: boolean, duplicate: boolean}} */
-		const answer = await send("POST", pathOf("queues", queue, "signals"), signalBody(id, name, value));
+		const answer = await send("POST", pathOf("queues", queue, "signals"), body);
 
 		if (answer.duplicate) return `The job has the signal “${name}” already, and keeps its first value.`;
 		if (answer.woken) return `The signal “${name}” has woken the job.`;
@@ -48,19 +49,18 @@ export function SignalButton({ job: { id, queue, awaits }, label, style }) {
 
 /**
  * The value goes as it was typed, because JavaScript would round a large number.
- * @param {string} job
- * @param {string} name
+ * @param {{job: string, version: string, name: string}} signal
  * @param {string} value
  * @returns {string}
  */
-function signalBody(job, name, value) {
+function signalBody(signal, value) {
 	const json = value || "true";
 	try {
 		JSON.parse(json);
 	} catch {
 		throw new Problem(400, 'The value is not JSON. Write it like 42, "a text" or {"by": "post"}.');
 	}
-	return `{"job":${JSON.stringify(job)},"name":${JSON.stringify(name)},"value":${json}}`;
+	return `${JSON.stringify(signal).slice(0, -1)},"value":${json}}`;
 }
 
 /**
