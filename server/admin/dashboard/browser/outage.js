@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { look } from "./views.js";
-import { haveDone } from "./visit.js";
+import { eventually, haveDone } from "./visit.js";
 
 /** Each screen with the verdict that it has while all is well. */
 const verdicts = new Map([
@@ -23,6 +23,7 @@ export async function outage(first, { screenshots }, anotherVisit) {
 		visit.expectedStatus = 503; // while the node stops and starts
 		await visit.page.setViewportSize({ width: 390, height: 400 });
 		await visit.page.clock.install();
+		await visit.page.addInitScript(noteAnswers);
 		await visit.open(view);
 		screens.set(view, visit);
 	}
@@ -31,7 +32,8 @@ export async function outage(first, { screenshots }, anotherVisit) {
 		for (const [view, visit] of screens) {
 			await bannerOf(visit.page).waitFor({ state: "detached" });
 			await visit.shows(verdicts.get(view) ?? "");
-			assert.notDeepEqual(await visit.page.evaluate(greenThings), [], `${view} has nothing green`);
+			const isGreen = async () => (await visit.page.evaluate(greenThings)).length > 0;
+			assert.ok(await eventually(isGreen), `${view} has nothing green`);
 		}
 	};
 
@@ -43,7 +45,7 @@ export async function outage(first, { screenshots }, anotherVisit) {
 		await haveDone(begin);
 		for (const [view, visit] of screens) {
 			visit.place = `${view} after the ${begin}`;
-			await visit.page.clock.runFor(15_000);
+			await staySilent(visit.page, 15_000);
 			await knowsNothing(visit, verdicts.get(view));
 		}
 		if (begin === "stop") {
@@ -53,6 +55,24 @@ export async function outage(first, { screenshots }, anotherVisit) {
 		}
 		await haveDone(end);
 		await allAreWell();
+	}
+}
+
+/** Runs in the page. */
+function noteAnswers() {
+	const { text } = Response.prototype;
+	Response.prototype.text = async function () {
+		const body = await text.call(this);
+		if (this.ok) window.answeredAt = Date.now();
+		return body;
+	};
+}
+
+/** Puts the page's clock forward until its last answer is so old. One may still have been on its way. */
+async function staySilent(page, milliseconds) {
+	const age = () => page.evaluate(() => Date.now() - window.answeredAt);
+	for (let left; (left = milliseconds - (await age())) > 0;) {
+		await page.clock.runFor(Math.ceil(left));
 	}
 }
 
