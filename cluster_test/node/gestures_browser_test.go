@@ -12,8 +12,8 @@ import (
 	"pogod/cluster_test/harness"
 )
 
-// newShop makes the site that browser/shop.js stocks. A worker takes the jobs of work1, and none those of the others.
-func newShop(t *testing.T, settings string, nodeKeys ...string) *site {
+// newBrowserShop makes the site that browser/shop.js stocks. Only the queue work1 has a worker.
+func newBrowserShop(t *testing.T, settings string, nodeKeys ...string) *site {
 	t.Helper()
 	return newDashboardSite(t, "[queue]\nmax_attempts = 1\n[queue.idle1]\n[queue.idle2]\n[queue.remote1]\n"+
 		fmt.Sprintf("[[worker]]\nname = 'shop'\nqueues = ['work1']\nscript = %q\nprocesses = 1\n",
@@ -27,7 +27,7 @@ func TestBrowserActsOnceForOneGesture(t *testing.T) {
 	t.Parallel()
 	for _, gesture := range []string{"double-click", "double-tap", "held-enter"} {
 		t.Run(gesture, func(t *testing.T) {
-			s := newShop(t, harness.Schedule("often1", "every = '1s'\nqueue = 'work1'\npayload = 'done'"),
+			s := newBrowserShop(t, harness.Schedule("often1", "every = '1s'\nqueue = 'work1'\npayload = 'done'"),
 				developmentMode)
 			s.serve(t)
 			missSlots(t, s, "often1")
@@ -52,14 +52,14 @@ func missSlots(t *testing.T, s *site, schedule string) {
 
 // The row under a pointer or a finger stays there, and a button that is new at its place takes no click.
 func TestBrowserMovesNothingUnderAHand(t *testing.T) {
-	s := newShop(t, "", developmentMode)
+	s := newBrowserShop(t, "", developmentMode)
 	s.serve(t)
 	inBrowser(t, "steady", s.dashboardURL(), "--screenshots", *screenshots)
 }
 
 // A time-out, a signal, a run and a deletion are refused if the job is no longer as the page has shown it.
 func TestBrowserActsOnlyOnWhatItShowed(t *testing.T) {
-	s := newShop(t, "", developmentMode)
+	s := newBrowserShop(t, "", developmentMode)
 	s.serve(t)
 	inBrowser(t, "shown", s.dashboardURL(), "--screenshots", *screenshots)
 }

@@ -43,7 +43,7 @@ func TestBrowserKnowsNothingInAnOutage(t *testing.T) {
 
 // An action on a frozen node ends, signing out works there, and a session that has ended says so.
 func TestBrowserEndsActionsAndSessions(t *testing.T) {
-	s := newShop(t, "")
+	s := newBrowserShop(t, "")
 	without := harness.ReadFile(t, s.config())
 	tokens := addTokens(t, s)
 	s.serve(t)
@@ -59,7 +59,7 @@ func TestBrowserEndsActionsAndSessions(t *testing.T) {
 
 // Verdicts, lists, counts of changed jobs, holds and pauses are what the node has said, or are called old or unknown.
 func TestBrowserSaysOnlyWhatItKnows(t *testing.T) {
-	s := newShop(t, "", developmentMode)
+	s := newBrowserShop(t, "", developmentMode)
 	s.serve(t)
 	inBrowser(t, "knows", s.dashboardURL(), "--screenshots", *screenshots)
 }

@@ -10,7 +10,8 @@ import (
 
 // Figures say what they count, forms and messages use the page's own words, and the way to a cluster works.
 func TestBrowserUsesTheRightWords(t *testing.T) {
-	s := newShop(t, harness.Schedule("often1", "every = '1s'\nqueue = 'work1'\npayload = 'done'"), developmentMode)
+	s := newBrowserShop(t, harness.Schedule("often1", "every = '1s'\nqueue = 'work1'\npayload = 'done'"),
+		developmentMode)
 	s.serve(t)
 	missSlots(t, s, "often1")
 	s.page(t, "/server.php")

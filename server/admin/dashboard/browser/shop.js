@@ -1,4 +1,4 @@
-// Stocks the node of newShop through its API, as somebody else would. The node must need no token.
+// Stocks the node of newBrowserShop through its API, as somebody else would. The node must need no token.
 
 import assert from "node:assert/strict";
 import { eventually } from "./visit.js";
