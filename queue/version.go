@@ -1,8 +1,8 @@
 package queue
 
 import (
+	"crypto/sha256"
 	"fmt"
-	"hash/crc32"
 	"regexp"
 	"strconv"
 	"strings"
@@ -19,7 +19,8 @@ func (j *Job) Version() string {
 	if j.Awaits == (StepKey{}) {
 		return v
 	}
-	return fmt.Sprintf("%s.%08x", v, crc32.ChecksumIEEE(append([]byte{byte(j.Awaits.Kind)}, j.Awaits.Name...)))
+	wait := sha256.Sum256(append([]byte{byte(j.Awaits.Kind)}, j.Awaits.Name...))
+	return fmt.Sprintf("%s.%x", v, wait[:4])
 }
 
 var versionForm = regexp.MustCompile(`^\d{1,20}\.[a-z]{1,9}\.\d{1,20}(\.[\da-f]{8})?$`)
