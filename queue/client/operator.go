@@ -177,8 +177,8 @@ func (o *Operator) DeleteVersion(ctx context.Context, name, id, version string) 
 
 // DeleteThose deletes the selected jobs as Delete does. It returns how many, also with an error.
 // Only this node searches, and the log gets the ids. A job that has left the selected states by
-// then stays, and so do those that are pushed or replaced meanwhile. One that runs meanwhile may stay. Errors as with
-// Pause.
+// then stays, and so do those that are pushed meanwhile, or replaced after they were read. One that runs meanwhile may
+// stay. Errors as with Pause.
 func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search.Selection) (n uint64, err error) {
 	if slices.ContainsFunc(which, func(w search.Selection) bool { return w.State == queue.IsReady }) {
 		o.ReturnAhead(ctx, name)
@@ -194,8 +194,8 @@ func (o *Operator) DeleteThose(ctx context.Context, name string, which ...search
 		which = append(slices.Clip(which), which[0])
 	}
 
-	err = o.lister.EachPage(ctx, name, which, func(ids []command.JobID, began queue.Mark) error {
-		deleted, err := o.DeleteThese(ctx, name, states, began, ids)
+	err = o.lister.EachPage(ctx, name, which, func(ids []command.JobID, seen queue.Mark) error {
+		deleted, err := o.DeleteThese(ctx, name, states, seen, ids)
 		n += deleted
 		return err
 	})

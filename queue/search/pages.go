@@ -28,9 +28,9 @@ func (l *Lister) Count(ctx context.Context, name string, which Selection) (n uin
 // EachPage calls f with the ids of the selected jobs, a page at a time, and failed jobs the oldest first. No
 // transaction is open during f, so it may change them. EachPage leaves out the jobs that are pushed after it began,
 // and those that get a new place in a state while it reads that state. A job that runs and backs off meanwhile may be
-// found again, or not at all. EachPage fails with the first error of f, or as List does.
+// found again, or not at all. The jobs were read after seen. EachPage fails with the first error of f, or as List does.
 func (l *Lister) EachPage(
-	ctx context.Context, name string, which []Selection, f func(ids []command.JobID, began queue.Mark) error,
+	ctx context.Context, name string, which []Selection, f func(ids []command.JobID, seen queue.Mark) error,
 ) error {
 	began, err := l.mark(ctx)
 	if err != nil {
@@ -43,7 +43,7 @@ func (l *Lister) EachPage(
 		if p.until, err = l.mark(ctx); err != nil {
 			return err
 		}
-		if err := p.run(ctx, func(ids []command.JobID) error { return f(ids, began) }); err != nil {
+		if err := p.run(ctx, func(ids []command.JobID) error { return f(ids, p.until) }); err != nil {
 			return err
 		}
 	}

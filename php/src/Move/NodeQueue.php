@@ -138,13 +138,14 @@ final class NodeQueue
             $said = $answer->message;
             $job = $this->node->job($queue, $id);
             $now = $job->fields['version'] ?? $version;
-            if ($job->says('gone') || ($version !== null && (int) $now !== (int) $version)) { // the payload's part
+            $newer = $version === null ? 0 : (int) $now <=> (int) $version; // by the payload's part; -1: the node lags
+            if ($newer > 0 || ($job->says('gone') && ($version === null || $answer->says('gone')))) {
                 return true;
             }
             if ($job->isAccepted() && $job->fields['state'] === 'completed') {
                 return false;
             }
-            if ($version === null || $now === $version) {
+            if ($version === null || $now === $version || $newer < 0) {
                 usleep(250_000);
             } else { // a delayed job has become ready
                 $version = $now;
