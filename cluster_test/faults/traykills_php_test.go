@@ -4,6 +4,7 @@ package faults_test
 
 import (
 	"fmt"
+	"hash/crc32"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -94,7 +95,7 @@ func unrunAfterKills(t *testing.T, queue, release string, kills int, r *rand.Ran
 // shareEntries returns the memory in which each process keeps the id of the last job that it has entered. A write to
 // the ledger is too late for that: it takes as long as the rest of an empty job.
 func shareEntries(t *testing.T, dir string) []byte {
-	key := rand.IntN(1<<30) + 1
+	key := int(crc32.ChecksumIEEE([]byte(dir))>>2) + 1
 	id, err := unix.SysvShmGet(key, 1<<20, unix.IPC_CREAT|unix.IPC_EXCL|0o600)
 	if err != nil {
 		t.Fatal(err)

@@ -35,7 +35,7 @@ func TestARunEndsOnlyTheWaitThatItsQuestionHasNamed(t *testing.T) {
 	if status == 0 || !strings.Contains(said, `it now waits for the signal "paid"`) {
 		t.Errorf("%d: %s", status, said)
 	}
-	n.says("", []string{"signal", "q", id, "paid"}, "woken")
+	n.says("", []string{"signal", "q", id, "paid"}, "and is ready")
 }
 
 func TestADeletionSaysWhatHasChanged(t *testing.T) {
@@ -58,6 +58,7 @@ func TestADeletionSaysWhatHasChanged(t *testing.T) {
 		request, err := http.NewRequestWithContext(t.Context(), http.MethodDelete, address, nil)
 		n.machine.OK(err)
 		request.Close = true
+		request.Header.Set("Content-Type", "application/json")
 		answer, err := http.DefaultClient.Do(request)
 		n.machine.OK(err)
 		defer answer.Body.Close()
