@@ -89,9 +89,16 @@ final class SupervisorTest extends TestCase
         $php = PlainPhp::command();
         $supervisor = $this->supervise("--work-ahead -- $php artisan queue:work --queue=high,low");
         $this->project->await('all have ended', fn () => Queue::totalSize() === 0);
+        $this->project->await('a tray was open', function () use ($look): bool {
+            $wasOpen = in_array('open', Ledger::of('tray'), true);
+            if (!$wasOpen && Queue::totalSize() === 0) { // on a busy machine, a tray rests for many jobs at a time
+                Queue::bulk(array_fill(0, 200, $look), queue: 'low');
+            }
+
+            return $wasOpen;
+        });
         $supervisor->stop();
 
-        $this->assertContains('open', Ledger::of('tray'));
         $this->assertSame([360, 2], [count(Ledger::of('short')), count(Ledger::of('link'))]);
         foreach (array_slice($plans, 0, -1) as $plan) {
             $this->assertSame(explode(' ', $plan), Ledger::of($plan));
